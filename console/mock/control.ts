@@ -4,6 +4,7 @@ import type { Fault, World } from "./world.ts";
  * What a test asks of the mock with `POST /mock`: `{fault}` refuses the next requests that fit,
  * `{stale: seconds|null}` takes the quorum away, `{noStreams}` refuses and cuts event streams,
  * `{cut: true}` cuts them once, `{frozen}` stops the figures, `{lose: name}` loses a node,
+ * `{paused}` holds back delayed steps such as the stages of an operation,
  * `{rename: [kind, name, next]}` changes a row behind the reader's back.
  */
 export function control(world: World, body: Record<string, unknown>): void {
@@ -16,6 +17,9 @@ export function control(world: World, body: Record<string, unknown>): void {
   }
   if (body["frozen"] !== undefined) {
     world.bends.frozen = body["frozen"] === true;
+  }
+  if (body["paused"] !== undefined) {
+    world.bends.paused = body["paused"] === true;
   }
   if (body["noStreams"] !== undefined) {
     world.bends.noStreams = body["noStreams"] === true;

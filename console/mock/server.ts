@@ -1,4 +1,4 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Incoming, Outgoing } from "./http.ts";
 import { Refusal, type Reply } from "./answers.ts";
 import { control } from "./control.ts";
 import { endSession, sessionOf, startSession } from "./session.ts";
@@ -14,7 +14,7 @@ const SELF = "/v1/clusters/self";
 const worlds = new Map<string, World>();
 
 /** Answers what belongs to the API; false leaves the request to others. */
-export async function answer(req: IncomingMessage, res: ServerResponse): Promise<boolean> {
+export async function answer(req: Incoming, res: Outgoing): Promise<boolean> {
   const url = new URL(req.url ?? "/", "http://mock");
   if (!url.pathname.startsWith("/v1/") && url.pathname !== "/mock") {
     return false;
@@ -22,7 +22,11 @@ export async function answer(req: IncomingMessage, res: ServerResponse): Promise
   const world = worldOf(req);
   const body = await bodyOf(req);
   if (url.pathname === "/mock") {
-    control(world, body);
+    if (req.method === "DELETE") {
+      end(world);
+    } else {
+      control(world, body);
+    }
     reply(res, world, { status: 200, body: { broken: world.broken } });
     return true;
   }
@@ -38,8 +42,8 @@ function handle(
   world: World,
   url: URL,
   body: Record<string, unknown>,
-  req: IncomingMessage,
-  res: ServerResponse,
+  req: Incoming,
+  res: Outgoing,
 ): void {
   const method = req.method ?? "GET";
   injectFault(world, method, url.pathname);
@@ -76,7 +80,7 @@ function call(
   method: string,
   body: Record<string, unknown>,
   actor: string,
-  req: IncomingMessage,
+  req: Incoming,
 ): Reply {
   const found = find(method, url.pathname);
   if (found === undefined) {
@@ -94,7 +98,7 @@ function call(
 }
 
 /** The same request id gets the same answer and is applied once. */
-function once(world: World, req: IncomingMessage, run: () => Reply): Reply {
+function once(world: World, req: Incoming, run: () => Reply): Reply {
   const id = req.headers["request-id"];
   if (typeof id !== "string") {
     return run();
@@ -105,11 +109,7 @@ function once(world: World, req: IncomingMessage, run: () => Reply): Reply {
   return now;
 }
 
-function checkWrite(
-  world: World,
-  session: { role: string; csrf: string },
-  req: IncomingMessage,
-): void {
+function checkWrite(world: World, session: { role: string; csrf: string }, req: Incoming): void {
   if (req.headers["covey-csrf"] !== session.csrf) {
     throw new Refusal(
       403,
@@ -140,7 +140,7 @@ function injectFault(world: World, method: string, path: string): void {
   }
 }
 
-function reply(res: ServerResponse, world: World, { status, body, headers }: Reply): void {
+function reply(res: Outgoing, world: World, { status, body, headers }: Reply): void {
   const stale = world.bends.staleSeconds;
   const text = typeof body === "string" ? body : textOf(body);
   res.writeHead(status, {
@@ -180,7 +180,7 @@ function aboutOf(world: World, url: URL): World {
   return linked;
 }
 
-function worldOf(req: IncomingMessage): World {
+function worldOf(req: Incoming): World {
   return worldNamed(/covey_mock=([\w-]+)/.exec(req.headers.cookie ?? "")?.[1] ?? "usual");
 }
 
@@ -192,11 +192,21 @@ function worldNamed(name: string): World {
   const world = seed(name, () => new Date());
   worlds.set(name, world);
   warm(world);
-  setInterval(() => !world.bends.frozen && tick(world, new Date()), 1000).unref();
+  world.timers.add(setInterval(() => !world.bends.frozen && tick(world, new Date()), 1000).unref());
   return world;
 }
 
-async function bodyOf(req: IncomingMessage): Promise<Record<string, unknown>> {
+/** `DELETE /mock` stops and forgets a world and those of its linked clusters. */
+function end(world: World): void {
+  for (const each of worlds.values()) {
+    if (each === world || each.name.startsWith(`linked-${world.name}-`)) {
+      each.stop();
+      worlds.delete(each.name);
+    }
+  }
+}
+
+async function bodyOf(req: Incoming): Promise<Record<string, unknown>> {
   let text = "";
   for await (const piece of req) {
     text += String(piece);

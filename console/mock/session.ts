@@ -1,4 +1,4 @@
-import type { IncomingMessage } from "node:http";
+import type { Incoming } from "./http.ts";
 import { Refusal, type Reply } from "./answers.ts";
 import { hex } from "./chance.ts";
 import type { World } from "./world.ts";
@@ -39,7 +39,7 @@ export function endSession(world: World, session: Signed): Reply {
   return { status: 204, headers: { "Set-Cookie": "covey_session=; Path=/; Max-Age=0" } };
 }
 
-export function sessionOf(world: World, req: IncomingMessage): Signed {
+export function sessionOf(world: World, req: Incoming): Signed {
   const id = /covey_session=(\w+)/.exec(req.headers.cookie ?? "")?.[1] ?? "";
   const session = world.sessions.get(id);
   if (session === undefined) {

@@ -1,16 +1,11 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Incoming, Outgoing } from "./http.ts";
 import { checkEvent } from "./contract.ts";
 import { shownOf } from "./shown.ts";
 import { SCHEMAS, view } from "./views.ts";
 import type { Change, World } from "./world.ts";
 
 /** One event stream over several kinds: everything that is there, `synced`, then what changes. */
-export function watch(
-  world: World,
-  kinds: string[],
-  req: IncomingMessage,
-  res: ServerResponse,
-): void {
+export function watch(world: World, kinds: string[], req: Incoming, res: Outgoing): void {
   const stale = world.bends.staleSeconds;
   res.writeHead(200, {
     "Content-Type": "text/event-stream",
@@ -48,7 +43,7 @@ export function watch(
     (change) => kinds.includes(change.kind) && tell(change),
     () => res.destroy(),
   );
-  req.on("close", stop);
+  res.on("close", stop);
 }
 
 function frame(world: World, event: string, data: unknown, id: number | undefined): string {

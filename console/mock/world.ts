@@ -34,13 +34,21 @@ export interface Bends {
   noStreams: boolean;
   /** Figures stand still, for pictures. */
   frozen: boolean;
+  /** Delayed steps wait, so a state such as Pending lasts until a test has seen it. */
+  paused: boolean;
 }
 
 /** One whole cluster in memory: rows by kind, a revision, listeners. */
 export class World {
   readonly kinds = new Map<string, Map<string, Row>>();
   readonly chance: Chance;
-  readonly bends: Bends = { faults: [], staleSeconds: null, noStreams: false, frozen: false };
+  readonly bends: Bends = {
+    faults: [],
+    staleSeconds: null,
+    noStreams: false,
+    frozen: false,
+    paused: false,
+  };
   readonly passwords = new Map<string, string>();
   readonly sessions = new Map<string, { admin: string; csrf: string }>();
   readonly timers = new Set<ReturnType<typeof setTimeout>>();
@@ -128,10 +136,19 @@ export class World {
     [...this.cutters].forEach((cut) => cut());
   }
 
+  stop(): void {
+    this.timers.forEach((timer) => clearTimeout(timer));
+    this.cutStreams();
+  }
+
   later(millis: number, run: () => void): void {
     const timer = setTimeout(() => {
       this.timers.delete(timer);
-      run();
+      if (this.bends.paused) {
+        this.later(millis, run);
+      } else {
+        run();
+      }
     }, millis);
     this.timers.add(timer);
   }
