@@ -1,6 +1,7 @@
 import { type BrowserContext, type Page, expect, test } from "@playwright/test";
 import { PHONE, WIDE } from "../../playwright.browser";
 import { choose, dialogOf, drag, row, sideways } from "../page";
+import { expectToast, recordToasts } from "../toasts";
 import { cluster } from "./cluster";
 
 // One story: each chapter goes on with what the one before has left in the cluster.
@@ -17,6 +18,7 @@ test.beforeAll(async ({ browser }) => {
   // Cookies know no ports: whatever else runs on the host has set its own.
   await context.addCookies([{ name: "another", value: "server", url: cluster.url }]);
   page = await context.newPage();
+  await recordToasts(page);
   page.on("pageerror", (error) => errors.push(error.message));
   page.on("console", (message) => {
     if (message.type() === "error" && !message.text().startsWith("Failed to load resource")) {
@@ -118,7 +120,7 @@ test("the new worker gets an inbound, and a route beside the first", async () =>
 
 test("an inbound dragged to another route stays there", async () => {
   await drag(page, "Second", ".react-flow__node-route:has-text('Streaming')");
-  await expect(page.getByText("Second now serves Streaming")).toBeVisible();
+  await expectToast(page, "Second now serves Streaming");
   await expect(live("Streaming", 1)).toBeVisible();
   await expect(live("default", 1)).toBeVisible();
   await page.reload();
@@ -164,7 +166,7 @@ test("no page scrolls sideways on a phone", async () => {
   await open("/clusters/self");
   await page.getByRole("button", { name: "Actions for Second" }).click();
   await page.getByRole("menuitem", { name: "default" }).click();
-  await expect(page.getByText("Second now serves default")).toBeVisible();
+  await expectToast(page, "Second now serves default");
   await page.setViewportSize(WIDE);
 });
 

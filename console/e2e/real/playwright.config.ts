@@ -18,7 +18,8 @@ export default defineConfig({
     reducedMotion: "reduce",
     // The cluster's certificates are its own.
     ignoreHTTPSErrors: true,
-    trace: "retain-on-failure",
+    // Tracing costs processor time in every run; `--trace on` turns it on.
+    screenshot: "only-on-failure",
     launchOptions: chromium,
   },
 });
