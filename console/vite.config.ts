@@ -34,10 +34,30 @@ export default defineConfig(({ mode }) => ({
   },
   preview: { port: 4173 },
   test: {
-    environment: "node",
-    include: ["src/**/*.test.{ts,tsx}", "mock/**/*.test.ts"],
-    setupFiles: ["src/test/setup.ts"],
-    css: { modules: { classNameStrategy: "non-scoped" } },
+    // One worker loads the modules once for all files: loading costs more than most tests do.
+    maxWorkers: 1,
+    isolate: false,
+    // A larger young generation needs fewer garbage collections.
+    execArgv: ["--max-semi-space-size=128"],
+    testTimeout: 240_000,
+    hookTimeout: 240_000,
+    reporters: ["default", ["junit", { outputFile: "target/unit.xml" }]],
+    css: { include: [], modules: { classNameStrategy: "non-scoped" } },
+    projects: [
+      { extends: true, test: { name: "unit", include: ["{src,mock}/**/*.test.ts"] } },
+      {
+        extends: true,
+        // React's development build takes much longer to render.
+        oxc: { jsx: { development: false } },
+        test: {
+          name: "component",
+          include: ["src/**/*.test.tsx"],
+          environment: "happy-dom",
+          env: { NODE_ENV: "production" },
+          setupFiles: ["src/test/setup.ts"],
+        },
+      },
+    ],
   },
 }));
 

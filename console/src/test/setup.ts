@@ -1,7 +1,18 @@
-import { afterEach } from "vitest";
+import { vi } from "vitest";
 
-// Component tests choose jsdom themselves; the pure ones need no page.
-if (typeof document !== "undefined") {
-  const { cleanup } = await import("@testing-library/react");
-  afterEach(cleanup);
+// Time passes only in `advance`, so the load of the machine changes no result. React keeps the
+// timer functions that it finds when it loads, so one clock starts first and serves all files.
+if (!vi.isFakeTimers()) {
+  vi.useFakeTimers({
+    toFake: [
+      "Date",
+      "performance",
+      "setTimeout",
+      "clearTimeout",
+      "setInterval",
+      "clearInterval",
+      "requestAnimationFrame",
+      "cancelAnimationFrame",
+    ],
+  });
 }
