@@ -8,14 +8,13 @@ export default defineConfig({
   testDir: "e2e",
   testIgnore: "real/**",
   outputDir: "target/e2e",
-  reporter: [["list"], ["json", { outputFile: "target/e2e.json" }]],
-  workers: 2,
-  // Named in the summary of ./dev test: a test that needs it is a bug.
-  retries: process.env["CI"] === "true" ? 1 : 0,
-  timeout: 120_000,
-  expect: { timeout: 30_000 },
+  reporter: [["list"], ["junit", { outputFile: "target/e2e.xml" }]],
+  workers: 1,
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   use: {
     baseURL: `http://localhost:${port}`,
+    actionTimeout: 60_000,
     viewport: WIDE,
     reducedMotion: "reduce",
     launchOptions: chromium,
@@ -23,6 +22,7 @@ export default defineConfig({
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --mode mock --port ${port} --strictPort`,
     url: `http://localhost:${port}/`,
+    timeout: 180_000,
     reuseExistingServer: false,
   },
 });

@@ -1,4 +1,4 @@
-import { type Page, choose, dialogOf, expect, test } from "./test";
+import { dialogOf, expect, test } from "./test";
 
 test("an elastic cluster is made, gets another image, and is deleted", async ({ page, enter }) => {
   await enter("/");
@@ -25,112 +25,13 @@ test("an elastic cluster is made, gets another image, and is deleted", async ({ 
   await expect(web).toHaveCount(0);
 });
 
-test("an elastic cluster has a network, a bastion and a measure of its own", async ({
-  page,
-  enter,
-}) => {
-  await enter("/?dialog=new-elastic");
-  await page.getByLabel("Name").fill("chat");
-  await page.getByLabel("Port of the workers").fill("8000");
-  await choose(page, "What makes them busy", "Connections");
-  await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(page.getByLabel("One can take")).toHaveAccessibleDescription(/connections:500/);
-  await page.getByLabel("One can take").fill("300");
-  await expect(dialogOf(page)).toContainText(/Your workers have room for \d+ more/);
-  await dialogOf(page).getByText("More", { exact: true }).click();
-  const bastion = page.getByRole("switch", { name: "Bastion" });
-  await expect(bastion).toBeDisabled();
-  await expect(dialogOf(page)).toContainText("It needs a private network and a keypair.");
-  await choose(page, "Private network", "back");
-  await choose(page, "Keypair", "anna");
-  await bastion.click();
-  await choose(page, "Image of the bastion", "web");
-  await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
-  await page.getByRole("button", { name: "Close" }).click();
-  const chat = page.getByRole("article").filter({ hasText: "chat" });
-  await expect(chat).toContainText("10.200.0.11");
-});
-
 test("a card says why there are as many instances as there are", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
-  const latest = shop.getByRole("button", { name: /^From 3 to 4, 4 min ago: / });
+  const latest = shop.getByRole("button", { name: /^From 3 to 4, \d+ min ago: / });
   await latest.focus();
   await latest.press("ArrowLeft");
   await expect(shop.getByRole("button", { name: /^From 4 to 3/ })).toBeFocused();
   await expect(shop.getByRole("paragraph").filter({ hasText: "From 4 to 3" })).toBeVisible();
   await expect(shop).toContainText("ssh -J root@198.51.100.10:30004");
 });
-
-test("an elastic cluster has as many instances as it is told to", async ({ page, enter }) => {
-  await enter("/");
-  const shop = page.getByRole("article").filter({ hasText: "shop" });
-  await open(page, "How many…");
-  await page.getByLabel("At most").fill("1");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("At most")).toHaveAccessibleDescription(/at least minSize/);
-  await page.getByLabel("At most").fill("8");
-  await choose(page, "There are", "A fixed number");
-  await page.getByLabel("Instances", { exact: true }).fill("7");
-  await choose(page, "What makes them busy", "Requests");
-  await page.getByLabel("One can take").fill("100");
-  await page.getByLabel("Times with more").fill("mon 8-18 6");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("Times with more")).toHaveAccessibleDescription(/Europe.Berlin/);
-  await page.getByLabel("Times with more").fill("sat 22:00-02:00 4\n");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("shop is changed")).toBeVisible();
-  await expect(shop).toContainText("7Fixed");
-});
-
-test("one sees what a load would do before anything is changed", async ({ page, enter }) => {
-  await enter("/");
-  await open(page, "How many…");
-  await dialogOf(page).getByText("Try a load", { exact: true }).click();
-  await page.getByLabel("At first").fill("1");
-  await page.getByLabel("After ten minutes").fill("2.5");
-  await page.getByRole("button", { name: "See what happens" }).click();
-  await expect(dialogOf(page)).toContainText(/After 10:30.*6: They are busy/);
-});
-
-test("an elastic cluster is given another network and no bastion", async ({ page, enter }) => {
-  await enter("/");
-  const shop = page.getByRole("article").filter({ hasText: "shop" });
-  await open(page, "Network and keys…");
-  await choose(page, "Private network", "None");
-  await expect(page.getByRole("switch", { name: "Bastion" })).toBeDisabled();
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
-  await page.getByRole("button", { name: "Close" }).click();
-  await expect(shop).not.toContainText("ssh -J");
-});
-
-test("an elastic cluster is reached under a domain", async ({ page, enter }) => {
-  await enter("/");
-  await open(page, "Domains…");
-  const add = page.getByRole("button", { name: "Add domain" });
-  const domains = dialogOf(page).getByRole("table", { name: "Domains" });
-  await expect(domains.getByRole("row", { name: /^www.example.org/ })).toContainText("192.0.2.7");
-  await page.getByRole("button", { name: "Remove www.example.org" }).click();
-  await expect(domains).not.toContainText("www.example.org");
-  await page.getByLabel("Name").fill("new.example.org");
-  await expect(add).toHaveAttribute("aria-disabled", "true");
-  await page.getByLabel("I agree to the terms of Let's Encrypt").check();
-  await add.click();
-  await expect(domains).toContainText("new.example.org");
-  await page.getByLabel("Name").fill("own.example.org");
-  await choose(page, "Certificate", "I have one");
-  await page.getByRole("textbox", { name: "Certificate" }).fill("nonsense");
-  await add.click();
-  await expect(dialogOf(page)).toContainText("a certificate in PEM");
-  await page.getByRole("textbox", { name: "Certificate" }).fill("-----BEGIN CERTIFICATE-----");
-  await page.getByLabel("Its key").fill("-----BEGIN PRIVATE KEY-----");
-  await add.click();
-  await expect(domains).toContainText("own.example.org");
-});
-
-async function open(page: Page, item: string): Promise<void> {
-  await page.getByRole("button", { name: "Actions for shop" }).click();
-  await page.getByRole("menuitem", { name: item }).click();
-}

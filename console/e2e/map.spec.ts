@@ -1,5 +1,5 @@
 import { drag } from "./page";
-import { type Page, dialogOf, expect, test } from "./test";
+import { type Page, expect, expectToast, test } from "./test";
 
 const route = (page: Page, name: string) =>
   page.locator(".react-flow__node-route").filter({ hasText: name });
@@ -25,7 +25,7 @@ test("an inbound is dragged from one route to another, and out of any", async ({
   await enter("/clusters/self");
   await expect(route(page, "Europe")).toContainText("3 of 4 inbounds live");
   await drag(page, "Frankfurt 1", ".react-flow__node-route:has-text('Streaming')");
-  await expect(page.getByText("Frankfurt 1 now serves Streaming")).toBeVisible();
+  await expectToast(page, "Frankfurt 1 now serves Streaming");
   await expect(route(page, "Streaming")).toContainText("3 inbounds");
   await expect(route(page, "Europe")).toContainText("2 of 3 inbounds live");
   await drag(page, "Frankfurt 1", ".react-flow__node-loose");
@@ -39,7 +39,7 @@ test("the keyboard does what dragging does", async ({ page, enter }) => {
   await expect(page.getByRole("menuitem", { name: "Europe" })).toBeFocused();
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
-  await expect(page.getByText("Paris now serves Streaming")).toBeVisible();
+  await expectToast(page, "Paris now serves Streaming");
 });
 
 test("a refused move goes back to where it was and says why", async ({ page, enter, bend }) => {
@@ -54,8 +54,8 @@ test("a refused move goes back to where it was and says why", async ({ page, ent
     },
   });
   await drag(page, "London", ".react-flow__node-route:has-text('Streaming')");
-  await expect(page.getByText("London was not moved").first()).toBeVisible();
-  await expect(page.getByText("Expected no swap to run").first()).toBeVisible();
+  await expectToast(page, "London was not moved");
+  await expectToast(page, "Expected no swap to run");
   await expect(route(page, "United Kingdom")).toContainText("1 inbound");
 });
 
@@ -83,55 +83,6 @@ test("what cannot be done is disabled and says why", async ({ page, enter }) => 
   await expect(button).toHaveAccessibleDescription(/is the active master already/);
   await button.hover();
   await expect(page.getByText("is the active master already").last()).toBeVisible();
-});
-
-test("a standby becomes the active master", async ({ page, enter }) => {
-  await enter("/clusters/self");
-  await page.getByRole("button", { name: "hel-1", exact: true }).click();
-  await page.getByRole("button", { name: "Make this the master…" }).click();
-  await expect(page.getByText("Users notice nothing")).toBeVisible();
-  await page.getByRole("button", { name: "Make hel-1 the master" }).click();
-  const card = page.locator(".react-flow__node-master").filter({ hasText: "hel-1" });
-  await expect(card).toContainText("Active master");
-});
-
-test("removing a server shows what goes first", async ({ page, enter }) => {
-  await enter("/clusters/self");
-  await page.getByRole("button", { name: "lon-1", exact: true }).click();
-  await page.getByRole("button", { name: "Remove…" }).click();
-  const dialog = dialogOf(page);
-  await expect(dialog).toContainText("Route United Kingdom becomes empty");
-  await expect(dialog.getByRole("button", { name: "Keep it" })).toBeFocused();
-  await dialog.getByRole("button", { name: "Remove server" }).click();
-  await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
-  await expect(route(page, "United Kingdom")).toContainText("Empty");
-});
-
-test("server details are edited, and only what was changed is sent", async ({ page, enter }) => {
-  await enter("/clusters/self");
-  await page.getByRole("button", { name: "fra-2", exact: true }).click();
-  await page.getByRole("button", { name: "Edit…" }).click();
-  await page.getByLabel("Load coefficient").fill("two");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("A number from 0 to 1000")).toBeVisible();
-  await page.getByLabel("Load coefficient").fill("2");
-  await page.getByLabel("Stands in for a master lost for").fill("10m");
-  const sent = page.waitForRequest((r) => r.method() === "PATCH");
-  await page.getByRole("button", { name: "Save" }).click();
-  expect((await sent).postDataJSON()).toEqual({ coefficientMilli: 2000, standInSeconds: 600 });
-  await expect(page.getByRole("complementary")).toContainText("2.0");
-  await expect(page.getByRole("complementary")).toContainText("after 10m");
-});
-
-test.describe("an empty cluster", () => {
-  test.use({ world: "empty" });
-
-  test("says what to do first", async ({ page, enter }) => {
-    await enter("/clusters/self");
-    await expect(page.getByText("Nobody can connect yet.")).toBeVisible();
-    await page.getByRole("button", { name: "New inbound" }).first().click();
-    await expect(dialogOf(page)).toContainText("New inbound");
-  });
 });
 
 test.describe("a hundred workers", () => {

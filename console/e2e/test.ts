@@ -1,7 +1,9 @@
 import { test as base, expect, type Page } from "@playwright/test";
+import { recordToasts } from "./toasts";
 
 export { expect };
 export { choose, dialogOf, row } from "./page";
+export { expectToast } from "./toasts";
 export type { Page };
 
 interface Fixtures {
@@ -20,10 +22,10 @@ const account = { name: "admin", password: "partridge-42" };
 export const test = base.extend<Fixtures>({
   world: ["usual", { option: true }],
 
-  page: async ({ page, world, baseURL }, give) => {
+  page: async ({ page, context, world, baseURL }, give) => {
     count += 1;
     const name = `${world}-${process.pid}-${count}`;
-    await page.context().addCookies([{ name: "covey_mock", value: name, url: baseURL ?? "" }]);
+    await context.addCookies([{ name: "covey_mock", value: name, url: baseURL ?? "" }]);
     const errors: string[] = [];
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("console", (message) => {
@@ -31,10 +33,13 @@ export const test = base.extend<Fixtures>({
         errors.push(message.text());
       }
     });
+    await recordToasts(page);
     await give(page);
+    // An open page would reconnect and so create the world again.
+    await page.close();
+    const ended = await context.request.delete("/mock");
     expect(errors).toEqual([]);
-    const mock = (await (await page.request.post("/mock", { data: {} })).json()) as object;
-    expect(mock).toEqual({ broken: [] });
+    expect(await ended.json()).toEqual({ broken: [] });
   },
 
   bend: async ({ page }, give) => {

@@ -1,4 +1,5 @@
-import { type Page, choose, dialogOf, expect, test } from "./test";
+import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
+import type { Fetch } from "../../mock/fetch";
 
 const asking = (page: Page, name: string) =>
   dialogOf(page)
@@ -10,6 +11,16 @@ async function make(page: Page, uses: string): Promise<void> {
   await choose(page, "Lets in", uses);
   await page.getByRole("switch", { name: "Ask me before a machine is let in" }).click();
   await page.getByRole("button", { name: "Make the command" }).click();
+}
+
+/** Revokes every join string as another client would. */
+async function revokeAll(api: Fetch): Promise<void> {
+  const path = "/v1/clusters/self/join-strings";
+  const { csrf } = (await (await api("/v1/session")).json()) as { csrf: string };
+  const { items } = (await (await api(path)).json()) as { items: { id: string }[] };
+  for (const { id } of items) {
+    await api(`${path}/${id}`, { method: "DELETE", headers: { "Covey-Csrf": csrf } });
+  }
 }
 
 test("a machine waits, is compared by its key, approved, and arrives", async ({ page, enter }) => {
@@ -56,7 +67,7 @@ test("of two machines one is rejected and does not arrive", async ({ page, enter
   await expect(nameless).toContainText("Rejected by admin. Its join command ends");
   await dialog.getByRole("button", { name: "Approve node-9" }).click();
   const come = dialog.getByRole("list", { name: "Nodes that have come" });
-  await expect(come.getByRole("listitem")).toHaveText([/node-9.*Ready/]);
+  await expect(come.getByRole("listitem")).toHaveText(/node-9.*Ready/);
   await expect(nameless.getByRole("button")).toHaveCount(0);
 });
 
@@ -111,18 +122,26 @@ test("a refused decision is told beside its machine", async ({ page, enter, bend
   await expect(dialogOf(page).getByRole("link", { name: "node-9" })).toBeVisible();
 });
 
-test("a line that is revoked meanwhile says so", async ({ page, enter, context }) => {
+test("a line is revoked in the settings", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "One machine");
-  const other = await context.newPage();
-  await other.goto("/settings/join-strings");
-  await other.getByRole("button", { name: "Revoke" }).click();
-  await expect(other.getByText("None is open: nobody can join now.")).toBeVisible();
+  await expect(asking(page, "node-9")).toBeVisible();
+  await page.goto("/settings/join-strings");
+  await page.getByRole("button", { name: "Revoke" }).click();
+  await expect(page.getByText("None is open: nobody can join now.")).toBeVisible();
+});
+
+test("a line that is revoked meanwhile says so", async ({ page, enter, network }) => {
+  await enter("/clusters/self?dialog=join");
+  await make(page, "One machine");
+  await expect(asking(page, "node-9")).toBeVisible();
+  await revokeAll(network.api);
   await expect(dialogOf(page)).toContainText("This line is revoked");
 });
 
 test("what is revoked while the page is cut off is told when it is back", async ({
   page,
+  network,
   enter,
   bend,
 }) => {
@@ -130,13 +149,7 @@ test("what is revoked while the page is cut off is told when it is back", async 
   await make(page, "One machine");
   await expect(asking(page, "node-9")).toBeVisible();
   await bend({ noStreams: true });
-  const csrf = ((await (await page.request.get("/v1/session")).json()) as { csrf: string }).csrf;
-  const strings = await page.request.get("/v1/clusters/self/join-strings");
-  const { items } = (await strings.json()) as { items: { id: string }[] };
-  const headers = { "Covey-Csrf": csrf };
-  for (const { id } of items) {
-    await page.request.delete(`/v1/clusters/self/join-strings/${id}`, { headers });
-  }
+  await revokeAll(network.api);
   await bend({ noStreams: false });
   await expect(dialogOf(page)).toContainText("This line is revoked");
 });

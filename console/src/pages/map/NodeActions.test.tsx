@@ -1,4 +1,4 @@
-import { type Page, dialogOf, expect, test } from "./test";
+import { type Page, dialogOf, expect, test } from "~/test/harness";
 
 const open = (page: Page, name: string) =>
   page.getByRole("button", { name, exact: true }).first().click();

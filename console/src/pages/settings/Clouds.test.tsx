@@ -1,4 +1,4 @@
-import { dialogOf, expect, test } from "./test";
+import { dialogOf, expect, test } from "~/test/harness";
 
 test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
   await enter("/settings/clouds");

@@ -1,0 +1,19 @@
+import { dialogOf, expect, row, test } from "~/test/harness";
+
+test("a taken port is refused beside its field", async ({ page, enter }) => {
+  await enter("/clusters/self/inbounds");
+  await page.getByRole("button", { name: "Frankfurt TV", exact: true }).click();
+  await page.getByLabel("Port").fill("443");
+  await expect(page.getByText("lose this server until their app")).toBeVisible();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByLabel("Port")).toHaveAccessibleDescription(/Choose another port/);
+});
+
+test("deleting the last inbound of a route is foretold", async ({ page, enter }) => {
+  await enter("/clusters/self/inbounds");
+  await page.getByRole("button", { name: "Actions for London" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
+  await expect(dialogOf(page)).toContainText("Route United Kingdom becomes empty");
+  await page.getByRole("button", { name: "Delete inbound" }).click();
+  await expect(row(page, "London")).toHaveCount(0);
+});

@@ -1,0 +1,81 @@
+import { choose, dialogOf, expect, test } from "~/test/harness";
+
+test("a keypair and a network are made, and an instance gets both", async ({ page, enter }) => {
+  await enter("/settings/instances");
+  const keypairs = page.getByRole("table", { name: "Keypairs" });
+  await page.getByRole("button", { name: "New keypair" }).click();
+  await page.getByLabel("Name").fill("ben");
+  await page.getByLabel("Public key").fill("-----BEGIN OPENSSH PRIVATE KEY-----");
+  await page.getByRole("button", { name: "Create keypair" }).click();
+  await expect(page.getByLabel("Public key")).toHaveAccessibleDescription(/\.pub/);
+  await page.getByLabel("Public key").fill(`ssh-ed25519 ${"A".repeat(68)} ben@desk`);
+  await page.getByRole("button", { name: "Create keypair" }).click();
+  await expect(keypairs).toContainText("ben@desk");
+  await page.getByRole("button", { name: "New network" }).click();
+  await page.getByLabel("Name").fill("yard");
+  await page.getByRole("button", { name: "Create network" }).click();
+  const yard = page.getByRole("table", { name: "Networks" }).getByRole("row", { name: /^yard/ });
+  await expect(yard).toContainText("10.201.0.0/16");
+
+  await page.getByRole("link", { name: "Instances", exact: true }).click();
+  await page.getByRole("button", { name: "New instance" }).first().click();
+  await page.getByLabel("Name").fill("den");
+  await choose(page, "Private network", "yard");
+  await choose(page, "Keypair", "ben");
+  await dialogOf(page).getByText("More", { exact: true }).click();
+  await choose(page, "Runs on", "fra-2");
+  await page.getByLabel("Environment").fill("MODE=production");
+  await page.getByRole("button", { name: "Create instance" }).click();
+  await expect(page.getByRole("row", { name: "den" })).toContainText("10.201.0.2");
+
+  await page.getByRole("link", { name: "Settings" }).click();
+  await page.getByRole("link", { name: "For instances" }).click();
+  await yard.getByText("1 instance").click();
+  await expect(yard).toContainText("10.201.0.2");
+  await page.getByRole("button", { name: "Remove yard" }).click();
+  await expect(page.getByText("yard is kept").first()).toBeVisible();
+  await page.getByRole("button", { name: "Remove anna" }).click();
+  await expect(page.getByText("anna is kept").first()).toBeVisible();
+});
+
+test("an image and a flavor are got, and an instance is made of them", async ({ page, enter }) => {
+  await enter("/settings/instances");
+  await page.getByRole("button", { name: "Get an image" }).click();
+  await page.getByLabel("Name").fill("nginx");
+  await page.getByLabel("From").fill("a name with spaces");
+  await page.getByRole("button", { name: "Get image" }).click();
+  await expect(page.getByLabel("From")).toHaveAccessibleDescription(/nginx:stable/);
+  await page.getByLabel("From").fill("docker.io/library/nginx:stable");
+  await page.getByLabel("User").fill("ci");
+  await page.getByLabel("Password or token").fill("a token");
+  await page.getByRole("button", { name: "Get image" }).click();
+  await expect(dialogOf(page)).toContainText("image nginx");
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByRole("table", { name: "Images" })).toContainText("nginx");
+  await page.getByRole("button", { name: "New flavor" }).click();
+  await page.getByLabel("Name").fill("tiny");
+  await page.getByLabel("Memory").fill("lots");
+  await page.getByRole("button", { name: "Create flavor" }).click();
+  await expect(page.getByLabel("Memory")).toHaveAccessibleDescription(/512 MiB/);
+  await page.getByLabel("Memory").fill("256 MiB");
+  await page.getByRole("button", { name: "Create flavor" }).click();
+  await expect(page.getByRole("table", { name: "Flavors" })).toContainText("256 MiB");
+
+  await page.getByRole("link", { name: "Instances", exact: true }).click();
+  await page.getByRole("button", { name: "New instance" }).first().click();
+  await page.getByLabel("Name").fill("front");
+  await choose(page, "Image", "nginx");
+  await choose(page, "Flavor", "tiny");
+  await page.getByRole("button", { name: "Create instance" }).click();
+  await expect(page.getByRole("row", { name: "front" })).toContainText("nginx");
+
+  await page.getByRole("link", { name: "Settings" }).click();
+  await page.getByRole("link", { name: "For instances" }).click();
+  await page.getByRole("button", { name: "Remove nginx" }).click();
+  await page.getByRole("button", { name: "Delete image" }).click();
+  await expect(dialogOf(page)).toContainText("front has it");
+  await page.getByRole("button", { name: "Keep it" }).click();
+  await page.getByRole("button", { name: "Remove web" }).click();
+  await page.getByRole("button", { name: "Delete image" }).click();
+  await expect(page.getByRole("row", { name: /^web/ })).toHaveCount(0);
+});

@@ -1,0 +1,41 @@
+import { describe } from "vitest";
+import { expect, test } from "~/test/harness";
+
+test("the page asked for opens after logging in", async ({ page }) => {
+  await page.goto("/clusters/self/users?q=chen");
+  await page.getByLabel("Password").fill("partridge-42");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("button", { name: "chen.wei", exact: true })).toBeVisible();
+});
+
+describe("a first password", () => {
+  test.override({ world: "first" });
+
+  test("must be changed before all else", async ({ page }) => {
+    await page.goto("/");
+    await page.getByLabel("Password").fill("partridge-42");
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("heading", { name: "Choose a password" })).toBeVisible();
+    await page.getByLabel("Present password").fill("partridge-42");
+    await page.getByLabel("New password", { exact: true }).fill("short");
+    await page.getByLabel("New password again").fill("other");
+    await page.getByRole("button", { name: "Change password" }).click();
+    await expect(page.getByText("The two are not the same.")).toBeVisible();
+    await page.getByLabel("New password again").fill("short");
+    await page.getByRole("button", { name: "Change password" }).click();
+    await expect(page.getByText("at least 10 characters, but")).toBeVisible();
+    await page.getByLabel("New password", { exact: true }).fill("longer-than-ten");
+    await page.getByLabel("New password again").fill("longer-than-ten");
+    await page.getByRole("button", { name: "Change password" }).click();
+    await expect(page.getByRole("heading", { name: "Fleet", level: 1 })).toBeVisible();
+  });
+});
+
+test("logging out ends the session", async ({ page, enter }) => {
+  await enter("/");
+  await page.getByRole("button", { name: /admin/ }).click();
+  await page.getByRole("menuitem", { name: "Log out" }).click();
+  await expect(page.getByRole("heading", { name: "Log in" })).toBeVisible();
+  await page.goto("/clusters/self");
+  await expect(page.getByRole("heading", { name: "Log in" })).toBeVisible();
+});

@@ -1,0 +1,33 @@
+import { choose, expect, row, test } from "~/test/harness";
+
+test("a route is created, renamed and deleted", async ({ page, enter }) => {
+  await enter("/clusters/self/routes");
+  await page.getByRole("button", { name: "New route" }).click();
+  await page.getByLabel("Name").fill("Asia");
+  await choose(page, "Balancing", "Round-robin");
+  await page.getByRole("button", { name: "Create route" }).click();
+  await expect(row(page, "Asia")).toContainText("Empty: users do not see it");
+  await page.getByRole("button", { name: "Asia", exact: true }).click();
+  await page.getByLabel("Name").fill("Far East");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(row(page, "Far East")).toBeVisible();
+  await page.getByRole("button", { name: "Actions for Far East" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
+  await page.getByRole("button", { name: "Delete route" }).click();
+  await expect(row(page, "Far East")).toHaveCount(0);
+});
+
+test("an edit of what another has changed is not lost, nor is the other's", async ({
+  page,
+  enter,
+  bend,
+}) => {
+  await enter("/clusters/self/routes");
+  await page.getByRole("button", { name: "Europe", exact: true }).click();
+  await choose(page, "Balancing", "Round-robin");
+  await bend({ rename: ["routes", "Europe", "Old World"] });
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Somebody changed it meanwhile.")).toBeVisible();
+  await page.getByRole("button", { name: "Save mine anyway" }).click();
+  await expect(row(page, "Old World")).toContainText("Round-robin");
+});

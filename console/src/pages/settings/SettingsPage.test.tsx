@@ -1,0 +1,95 @@
+import { dialogOf, expect, test } from "~/test/harness";
+
+test("an administrator is added with a password that is made, then removed", async ({
+  page,
+  enter,
+}) => {
+  await enter("/settings/administrators");
+  await page.getByRole("button", { name: "New administrator" }).click();
+  await page.getByLabel("Name").fill("noor");
+  await page.getByRole("button", { name: "Create", exact: true }).click();
+  await expect(page.getByRole("heading", { name: "Password of noor" })).toBeVisible();
+  await page.getByRole("button", { name: "I have it" }).click();
+  await page.getByRole("button", { name: "Actions for noor" }).click();
+  await page.getByRole("menuitem", { name: "Remove" }).click();
+  await expect(page.getByRole("cell", { name: "noor", exact: true })).toHaveCount(0);
+  await page.getByRole("button", { name: "Actions for admin" }).click();
+  await expect(page.getByRole("menuitem", { name: /Remove/ })).toHaveAttribute(
+    "aria-disabled",
+    "true",
+  );
+});
+
+test("the own password is changed, and a wrong old one refused beside its field", async ({
+  page,
+  enter,
+}) => {
+  await enter("/settings");
+  await page.getByLabel("Present password").fill("nonsense");
+  await page.getByLabel("New password", { exact: true }).fill("longer-than-ten");
+  await page.getByLabel("New password again").fill("longer-than-ten");
+  await page.getByRole("button", { name: "Change password" }).click();
+  await expect(page.getByLabel("Present password")).toHaveAccessibleDescription(
+    /not your present password/,
+  );
+  await page.getByLabel("Present password").fill("partridge-42");
+  await page.getByRole("button", { name: "Change password" }).click();
+  await expect(page.getByText("Your password is changed")).toBeVisible();
+});
+
+test("the cluster's name changes everywhere at once", async ({ page, enter }) => {
+  await enter("/settings/cluster");
+  await page.getByLabel("Name").fill("cassiopeia");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("heading", { name: "cassiopeia", exact: true })).toBeVisible();
+});
+
+test("a backup is made now and is the last one then", async ({ page, enter }) => {
+  await enter("/settings/cluster");
+  const kept = page.getByText(/, the newest of 2.4 MB/);
+  await expect(kept).toHaveText(/^3,/);
+  await page.getByRole("button", { name: "Back up now" }).click();
+  await expect(page.getByText("A backup has begun")).toBeVisible();
+  await expect(kept).toHaveText(/^4,/);
+});
+
+test("mail is set up and tried", async ({ page, enter }) => {
+  await enter("/settings/alerts");
+  const send = page.getByRole("button", { name: "Send a test message" });
+  await expect(send).toHaveAttribute("aria-disabled", "true");
+  await page.getByLabel("Mail server").fill("smtp.example.org");
+  await page.getByLabel("Sender").fill("covey@example.org");
+  await page.getByLabel("Recipients").fill("anna@example.org, ben@example.org");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(page.getByText("Mail is set up")).toBeVisible();
+  await send.click();
+  await expect(page.getByText("queued as 4F2")).toBeVisible();
+  await page.getByRole("button", { name: "Send no more mail" }).click();
+  await expect(send).toHaveAttribute("aria-disabled", "true");
+});
+
+test("events are sent to an address, whose secret is shown once", async ({ page, enter }) => {
+  await enter("/settings/alerts");
+  const send = page.getByRole("button", { name: "Send a test event" });
+  await expect(send).toHaveAttribute("aria-disabled", "true");
+  const address = page.getByLabel("Address");
+  await address.fill("http://alerts.example.org");
+  await page.getByRole("button", { name: "Save the address" }).click();
+  await expect(address).toHaveAccessibleDescription(/https:/);
+  await address.fill("https://alerts.example.org/covey");
+  await page.getByRole("button", { name: "Save the address" }).click();
+  await expect(dialogOf(page)).toContainText("whsec_");
+  await dialogOf(page).getByRole("button", { name: "I have it" }).click();
+  await expect(page.getByText("alerts.example.org is told now.")).toBeVisible();
+  await send.click();
+  await expect(page.getByText("HTTP status 204")).toBeVisible();
+  await page.getByRole("button", { name: "Send no more events" }).click();
+  await expect(send).toHaveAttribute("aria-disabled", "true");
+});
+
+test("the audit says who did what", async ({ page, enter }) => {
+  await enter("/settings/audit");
+  await expect(page.getByRole("row").filter({ hasText: "user yara.nassar" })).toContainText(
+    "Token billing",
+  );
+});

@@ -1,0 +1,109 @@
+import { describe } from "vitest";
+import { dialogOf, expect, row, test } from "~/test/harness";
+
+const PAGE = "/clusters/self/users";
+
+test("refusals stand beside their fields", async ({ page, enter }) => {
+  await enter(`${PAGE}?dialog=new-user`);
+  await page.getByLabel("Name").fill("chen.wei");
+  await page.getByLabel("Data limit", { exact: true }).fill("plenty");
+  await page.getByRole("button", { name: "Create user" }).click();
+  await expect(page.getByText("An amount like 50 GB")).toBeVisible();
+  await page.getByLabel("Data limit", { exact: true }).fill("");
+  await page.getByRole("button", { name: "Create user" }).click();
+  await expect(page.getByLabel("Name")).toHaveAccessibleDescription(/Choose another name/);
+});
+
+test("an edit sends only what was changed", async ({ page, enter, network }) => {
+  await enter(`${PAGE}?q=amelie`);
+  await page.getByRole("button", { name: "amelie.laurent", exact: true }).click();
+  await page.getByLabel("Data limit", { exact: true }).fill("1.5 TB");
+  await page.getByRole("button", { name: "Save" }).click();
+  expect(network.bodies("PATCH")).toEqual([{ dataLimitBytes: 1.5e12 }]);
+  await expect(row(page, "amelie.laurent")).toContainText("of 1.5 TB");
+});
+
+test("a limited user is reset, disabled, enabled and deleted", async ({ page, enter }) => {
+  await enter(`${PAGE}?q=farid`);
+  const farid = row(page, "farid.rahimi");
+  const act = async (name: string) => {
+    await farid.getByRole("button", { name: "Actions for farid.rahimi" }).click();
+    await page.getByRole("menuitem", { name }).click();
+  };
+  await expect(farid).toContainText("Limited");
+  await act("Reset usage to 0");
+  await expect(farid).toContainText("Active");
+  await act("Disable: cut off at once");
+  await expect(farid).toContainText("Disabled");
+  await act("Enable");
+  await expect(farid).toContainText("Active");
+  await act("Delete…");
+  await page.getByRole("button", { name: "Delete user" }).click();
+  await expect(page.getByText("No user fits")).toBeVisible();
+});
+
+test("revoking gives another link", async ({ page, enter }) => {
+  await enter(`${PAGE}?q=amelie`);
+  await page.getByRole("button", { name: "Link and QR code of amelie.laurent" }).click();
+  const link = dialogOf(page).locator("code").filter({ hasText: "/sub/" });
+  const before = await link.textContent();
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Actions for amelie.laurent" }).click();
+  await page.getByRole("menuitem", { name: "Revoke the links…" }).click();
+  await page.getByRole("button", { name: "Revoke and make new ones" }).click();
+  await expect(page.getByRole("heading", { name: "Links of amelie.laurent" })).toBeVisible();
+  await expect(link).not.toHaveText(before);
+});
+
+test("many users are changed at once, and what was refused is told", async ({
+  page,
+  enter,
+  bend,
+}) => {
+  await enter(`${PAGE}?state=expired`);
+  await page.getByLabel("Choose all").click();
+  await expect(page.getByText("2 users chosen")).toBeVisible();
+  await bend({
+    fault: {
+      method: "PATCH",
+      path: "/v1/clusters/self/users/",
+      status: 409,
+      problem: { code: "conflict", detail: "Expected one thing, but it is another." },
+      times: 1,
+    },
+  });
+  await page.getByRole("toolbar").getByRole("button", { name: "Disable" }).click();
+  await expect(page.getByText("1 user not disabled").first()).toBeVisible();
+});
+
+describe("a cluster without users", () => {
+  test.override({ world: "empty" });
+
+  test("says what to do", async ({ page, enter }) => {
+    await enter(PAGE);
+    await expect(page.getByText("No user yet")).toBeVisible();
+  });
+});
+
+describe("more users than a page can follow", () => {
+  test.override({ world: "large" });
+
+  test("come page by page, are sought by the server, and are changed like any", async ({
+    page,
+    enter,
+  }) => {
+    await enter(PAGE);
+    await expect(page.getByText("2,400 users, by name.")).toBeVisible();
+    await expect(page.getByRole("row")).toHaveCount(101);
+    await page.getByRole("button", { name: "Show more" }).click();
+    await expect(page.getByRole("row")).toHaveCount(201);
+    await page.getByLabel("Search users").fill("chen.wei.4");
+    await expect(page.getByRole("row")).toHaveCount(12);
+    await page.getByRole("button", { name: "chen.wei.40", exact: true }).click();
+    await page.getByLabel("Data limit", { exact: true }).fill("1.5 TB");
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(row(page, "chen.wei.40")).toContainText("of 1.5 TB");
+    await page.getByLabel("Search users").fill("nobody at all");
+    await expect(page.getByText("No user fits")).toBeVisible();
+  });
+});
