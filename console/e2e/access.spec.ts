@@ -1,6 +1,7 @@
-import { AxeBuilder } from "@axe-core/playwright";
+import { PHONE, WIDE } from "../playwright.browser";
+import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
-import { type Page, choose, dialogOf, expect, test } from "./test";
+import { choose, dialogOf, expect, expectToast, test } from "./test";
 
 const PAGES = [
   "/",
@@ -25,56 +26,44 @@ const PAGES = [
   "/clusters/self/inbounds?dialog=new-inbound",
 ];
 
-async function check(page: Page, what: string, rules?: string[]): Promise<void> {
-  // The guards keep the focus inside of open popups; they take it for a moment only.
-  // Menus stand at the end of the document, outside of its landmarks, while they are open.
-  const builder = new AxeBuilder({ page })
-    .exclude("[data-base-ui-focus-guard]")
-    .exclude("[role=menu]");
-  if (rules !== undefined) {
-    builder.withRules(rules);
+test("every page passes axe in both themes and fits a phone", async ({ page, enter, bend }) => {
+  test.setTimeout(900_000);
+  await bend({ frozen: true });
+  await page.goto("/");
+  await expect(page.getByLabel("Password")).toBeVisible();
+  await checkThemes(page, "log in");
+  // Controls are larger on a touch screen; Playwright can set that only for a new context.
+  const devtools = await page.context().newCDPSession(page);
+  const emulatePhone = async (enabled: boolean) => {
+    await devtools.send("Emulation.setTouchEmulationEnabled", { enabled });
+    await page.setViewportSize(enabled ? PHONE : WIDE);
+    await page.waitForFunction((on) => matchMedia("(pointer: coarse)").matches === on, enabled);
+  };
+  for (const path of PAGES) {
+    await enter(path);
+    await expect(dialogOf(page)).toHaveCount(path.includes("dialog=") ? 1 : 0);
+    await expect(page.getByRole("status", { name: "Loading", includeHidden: true })).toHaveCount(0);
+    await checkThemes(page, path);
+    await emulatePhone(true);
+    // On a phone a list replaces the map.
+    await expect(page.locator(".react-flow")).toHaveCount(0);
+    expect.soft(await page.evaluate(sideways), path).toBe(0);
+    await emulatePhone(false);
   }
-  const { violations } = await builder.analyze();
-  const found = violations.map(
-    (v) => `${v.id}: ${v.nodes.map((n) => n.target.join(" ")).join(", ")}`,
-  );
-  expect(found, what).toEqual([]);
-}
+});
 
-for (const colorScheme of ["light", "dark"] as const) {
-  test.describe(`${colorScheme} pages`, () => {
-    test.use({ colorScheme });
-    // Only colors differ.
-    const rules = colorScheme === "dark" ? ["color-contrast"] : undefined;
-
-    test("have nothing that axe objects to", async ({ page, enter }) => {
-      test.setTimeout(240_000);
-      await page.goto("/");
-      await expect(page.getByLabel("Password")).toBeVisible();
-      await check(page, "log in", rules);
-      await enter("/");
-      for (const path of PAGES) {
-        await page.goto(path);
-        await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
-        await expect(page.getByRole("status", { name: "Loading" })).toHaveCount(0);
-        await check(page, path, rules);
-      }
-    });
-
-    test("show machines that ask to join so that axe does not object", async ({ page, enter }) => {
-      await enter("/clusters/self?dialog=join");
-      await choose(page, "Lets in", "Up to 5 machines");
-      await page.getByRole("switch", { name: "Ask me before a machine is let in" }).click();
-      await page.getByRole("button", { name: "Make the command" }).click();
-      await page.getByRole("button", { name: "Reject Machine at 192.0.2.211" }).click();
-      await expect(page.getByText("Rejected by admin.")).toBeVisible();
-      await check(page, "dialog", rules);
-      await page.goto("/settings/join-strings");
-      await expect(page.getByRole("button", { name: "Approve node-9" })).toBeVisible();
-      await check(page, "join strings", rules);
-    });
-  });
-}
+test("machines that ask to join pass axe in both themes", async ({ page, enter }) => {
+  await enter("/clusters/self?dialog=join");
+  await choose(page, "Lets in", "Up to 5 machines");
+  await page.getByRole("switch", { name: "Ask me before a machine is let in" }).click();
+  await page.getByRole("button", { name: "Make the command" }).click();
+  await page.getByRole("button", { name: "Reject Machine at 192.0.2.211" }).click();
+  await expect(page.getByText("Rejected by admin.")).toBeVisible();
+  await checkThemes(page, "dialog");
+  await page.goto("/settings/join-strings");
+  await expect(page.getByRole("button", { name: "Approve node-9" })).toBeVisible();
+  await checkThemes(page, "join strings");
+});
 
 test("open panels and menus have nothing that axe objects to", async ({ page, enter }) => {
   await enter("/clusters/self");
@@ -90,17 +79,10 @@ test("open panels and menus have nothing that axe objects to", async ({ page, en
 });
 
 test.describe("a phone", () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true });
 
-  test("never scrolls sideways, and reaches every page", async ({ page, enter }) => {
-    test.setTimeout(240_000);
+  test("reaches a page by the menu", async ({ page, enter }) => {
     await enter("/");
-    for (const path of PAGES) {
-      await page.goto(path);
-      await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
-      expect(await page.evaluate(sideways), path).toBe(0);
-    }
-    await page.goto("/");
     await page.getByRole("button", { name: "Menu" }).click();
     await dialogOf(page).getByRole("link", { name: "Users" }).click();
     await expect(page.getByRole("heading", { name: "Users", level: 1 })).toBeVisible();
@@ -111,7 +93,7 @@ test.describe("a phone", () => {
     await enter("/clusters/self");
     await page.getByRole("button", { name: "Actions for Paris" }).tap();
     await page.getByRole("menuitem", { name: "United Kingdom" }).tap();
-    await expect(page.getByText("Paris now serves United Kingdom")).toBeVisible();
+    await expectToast(page, "Paris now serves United Kingdom");
   });
 });
 
