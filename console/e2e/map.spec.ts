@@ -88,7 +88,9 @@ test("what cannot be done is disabled and says why", async ({ page, enter }) => 
 test.describe("a hundred workers", () => {
   test.use({ world: "large" });
 
-  test("are all on the map, drawn as far as they are seen", async ({ page, enter }) => {
+  test("are all on the map, drawn as far as they are seen", async ({ page, enter, bend }) => {
+    // A slow machine needs more than a second to draw the figures of each second.
+    await bend({ frozen: true });
     await enter("/clusters/self");
     await expect(page.getByText("106 ready")).toBeVisible();
     await page.getByRole("button", { name: "Zoom in" }).click();
