@@ -2,6 +2,8 @@ import { dialogOf, expect, test } from "./test";
 
 test("an elastic cluster is made, gets another image, and is deleted", async ({ page, enter }) => {
   await enter("/");
+  // The form takes its default image from what has arrived when it opens.
+  await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
   const web = page.getByRole("article").filter({ hasText: "web" });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name").fill("web");

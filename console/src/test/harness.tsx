@@ -114,6 +114,8 @@ export const test = base.extend<Fixtures>({
       await network.api("/v1/session", { method: "POST", body: JSON.stringify(ACCOUNT) });
       await page.goto(path);
       await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
+      // The store publishes the first events after a timer.
+      await advance();
     });
   },
 });

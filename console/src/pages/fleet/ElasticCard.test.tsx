@@ -4,7 +4,8 @@ test("an elastic cluster has a network, a bastion and a measure of its own", asy
   page,
   enter,
 }) => {
-  await enter("/?dialog=new-elastic");
+  await enter("/");
+  await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name").fill("chat");
   await page.getByLabel("Port of the workers").fill("8000");
   await choose(page, "What makes them busy", "Connections");
