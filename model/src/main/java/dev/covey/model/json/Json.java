@@ -11,6 +11,7 @@ import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The one JSON mapper of Covey. Immutable; safe from any thread. */
@@ -19,82 +20,85 @@ public final class Json {
     private static final int DEEPEST = 32;
     private static final int LONGEST_TEXT = 1 << 20;
 
-    private static final JsonMapper LENIENT = builder().build();
-    private static final JsonMapper STRICT =
-            builder()
-                    .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder()
+                                    .maxNestingDepth(DEEPEST)
+                                    .maxStringLength(LONGEST_TEXT)
+                                    .build())
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build();
+
+    /** Initialized at first use, so that a command that only reads trees does not pay for them. */
+    private static final class Mappers {
+        static final JsonMapper LENIENT = builder().build();
+        static final JsonMapper STRICT =
+                builder()
+                        .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .build();
+
+        private static JsonMapper.Builder builder() {
+            return JsonMapper.builder(FACTORY)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .annotationIntrospector(new EnumWords());
+        }
+    }
 
     private Json() {}
 
-    private static JsonMapper.Builder builder() {
-        StreamReadConstraints bounds =
-                StreamReadConstraints.builder()
-                        .maxNestingDepth(DEEPEST)
-                        .maxStringLength(LONGEST_TEXT)
-                        .build();
-        JsonFactory factory =
-                JsonFactory.builder()
-                        .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
-                        .streamReadConstraints(bounds)
-                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                        .build();
-        return JsonMapper.builder(factory)
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .annotationIntrospector(new EnumWords());
-    }
-
     /** Any value as UTF-8 JSON. */
     public static byte[] bytes(Object value) {
-        return LENIENT.writeValueAsBytes(value);
+        return Mappers.LENIENT.writeValueAsBytes(value);
     }
 
     /** Any value as JSON text. */
     public static String text(Object value) {
-        return LENIENT.writeValueAsString(value);
+        return Mappers.LENIENT.writeValueAsString(value);
     }
 
     /** Any value as a tree. */
     public static ObjectNode tree(Object value) {
-        return LENIENT.valueToTree(value);
+        return Mappers.LENIENT.valueToTree(value);
     }
 
     /** An empty object. */
     public static ObjectNode object() {
-        return LENIENT.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
     /** Reads what Covey wrote itself; unknown fields are passed over. */
     public static <T> T read(byte[] json, Class<T> type) {
-        return unwrap(() -> LENIENT.readValue(json, type));
+        return unwrap(() -> Mappers.LENIENT.readValue(json, type));
     }
 
     /** Makes a record of a tree that Covey wrote itself. */
     public static <T> T read(JsonNode tree, Class<T> type) {
-        return unwrap(() -> LENIENT.treeToValue(tree, type));
+        return unwrap(() -> Mappers.LENIENT.treeToValue(tree, type));
     }
 
     /** Reads a tree that Covey wrote itself. */
     public static JsonNode readTree(byte[] json) {
-        return unwrap(() -> LENIENT.readTree(json));
+        return unwrap(() -> TreeParser.parse(FACTORY, json));
     }
 
     /** Reads what a stranger sent: unknown, missing, doubled and trailing parts are refused. */
     public static <T> T readStrict(byte[] json, Class<T> type) {
-        return unwrap(() -> STRICT.readValue(json, type));
+        return unwrap(() -> Mappers.STRICT.readValue(json, type));
     }
 
     /** Makes a record of a stranger's tree: unknown and missing fields are refused. */
     public static <T> T readStrict(JsonNode tree, Class<T> type) {
-        return unwrap(() -> STRICT.treeToValue(tree, type));
+        return unwrap(() -> Mappers.STRICT.treeToValue(tree, type));
     }
 
     /** Reads a stranger's object. */
     public static ObjectNode readObject(byte[] json) {
-        JsonNode tree = unwrap(() -> STRICT.readTree(json));
+        JsonNode tree = readTree(json);
         if (tree instanceof ObjectNode object) {
             return object;
         }
