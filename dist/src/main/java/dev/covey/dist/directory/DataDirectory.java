@@ -74,6 +74,11 @@ public final class DataDirectory {
         return root.resolve("run").resolve("local.json");
     }
 
+    /** The Unix socket on which a running master serves its API to this machine. */
+    public Path apiSocket() {
+        return root.resolve("run").resolve("api.sock");
+    }
+
     /** Holds the number of the process that runs the node once that can do its work. */
     public Path ready() {
         return root.resolve("run").resolve("ready");

@@ -167,7 +167,8 @@ final class MasterPart implements MemberPart {
                                 taken()));
         // Before anybody can ask: the token of the last start is worth nothing any more.
         new LocalAccess(around).write(token);
-        api = closing.add(MasterApi.start(apiPorts(token), listen()));
+        Optional<Path> socket = Optional.of(around.directory().apiSocket());
+        api = closing.add(new MasterApi(apiPorts(token), listen(), socket));
         etcd = closing.add(new EtcdPart(around, storePart, server));
         around.tasks().every(RENEWAL_LOOK, identity::renewOwn);
         around.tasks().every(NAMES_LOOK, this::follow);
@@ -279,11 +280,10 @@ final class MasterPart implements MemberPart {
     }
 
     private HttpServer.Listen listen() {
-        Identity identity = around.identity();
         LiveKeys shown = new LiveKeys(server, open());
         MemberTrust trust =
                 new MemberTrust(
-                        identity::authorities,
+                        around.identity()::authorities,
                         storePart.members(),
                         ExpectedPeer.any(),
                         TrustEvents.none(),

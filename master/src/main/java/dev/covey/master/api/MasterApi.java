@@ -10,6 +10,7 @@ import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.door.Forwarder;
 import dev.covey.master.api.forward.Mirror;
 import dev.covey.master.api.helidon.HttpServer;
+import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.live.Streams;
 import dev.covey.master.api.openapi.Document;
@@ -72,10 +73,16 @@ import dev.covey.pki.token.Tokens;
 import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.task.Tasks;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The API of one master: everything on its HTTPS port. Safe from any thread. */
 public final class MasterApi implements AutoCloseable {
@@ -83,32 +90,40 @@ public final class MasterApi implements AutoCloseable {
     /** Before whoever asked gives up. */
     private static final Duration MAIL_TESTED_WITHIN = Duration.ofSeconds(15);
 
+    private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
+
     private final HttpServer server;
+    private final Optional<HttpServer> local;
     private final List<Tasks.Cancel> looking;
 
-    private MasterApi(HttpServer server, List<Tasks.Cancel> looking) {
-        this.server = server;
-        this.looking = looking;
+    /**
+     * Starts to serve; an address that is taken is a failure.
+     *
+     * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
+     */
+    public MasterApi(ApiPorts ports, HttpServer.Listen listen, Optional<Path> socket) {
+        Building building = new Building(ports);
+        Door door = building.door();
+        Function<Request, Response> handler =
+                request -> {
+                    Response response = door.apply(request);
+                    building.gauges.answered(response.status());
+                    return response;
+                };
+        Tasks tasks = ports.machine().tasks();
+        server = HttpServer.start(listen, handler, ports.machine().clock(), tasks);
+        local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
+        looking = List.of(building.mirror().start(tasks), building.abroad.look(tasks));
     }
 
-    /** Starts to serve; an address that is taken is a failure. */
-    public static MasterApi start(ApiPorts ports, HttpServer.Listen listen) {
-        Building building = new Building(ports);
-        Gauges gauges = building.gauges;
-        Door door = building.door();
-        HttpServer server =
-                HttpServer.start(
-                        listen,
-                        request -> {
-                            Response response = door.apply(request);
-                            gauges.answered(response.status());
-                            return response;
-                        },
-                        ports.machine().clock(),
-                        ports.machine().tasks());
-        Tasks tasks = ports.machine().tasks();
-        return new MasterApi(
-                server, List.of(building.mirror().start(tasks), building.abroad.look(tasks)));
+    private static Optional<HttpServer> listenLocally(
+            Path socket, Function<Request, Response> handler, ApiPorts.Machine machine) {
+        try {
+            return Optional.of(HttpServer.start(socket, handler, machine.clock(), machine.tasks()));
+        } catch (IOException e) {
+            LOG.info("Local commands use HTTPS, which is slower: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** All endpoints, such as the API's document names them. */
@@ -129,6 +144,7 @@ public final class MasterApi implements AutoCloseable {
     @Override
     public void close() {
         looking.forEach(Tasks.Cancel::cancel);
+        local.ifPresent(HttpServer::close);
         server.close();
     }
 

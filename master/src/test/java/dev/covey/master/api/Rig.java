@@ -158,7 +158,10 @@ public final class Rig implements AutoCloseable {
     /** Serves on a free port. */
     public int start(Optional<SSLContext> tls, Bounds bounds) {
         MasterApi started =
-                MasterApi.start(ports(), new HttpServer.Listen("127.0.0.1", 0, tls, bounds));
+                new MasterApi(
+                        ports(),
+                        new HttpServer.Listen("127.0.0.1", 0, tls, bounds),
+                        Optional.empty());
         api = started;
         return started.port();
     }

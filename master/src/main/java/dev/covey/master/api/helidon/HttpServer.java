@@ -13,6 +13,10 @@ import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.http2.Http2Config;
 import io.helidon.webserver.http2.Http2ConnectionSelector;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,31 +54,61 @@ public final class HttpServer implements AutoCloseable {
     /** Listens; an address that is taken is a failure. */
     public static HttpServer start(
             Listen listen, Function<Request, Response> door, Clock clock, Tasks tasks) {
-        LIBRARY.setLevel(Level.OFF);
         Bounds bounds = listen.bounds();
         Deadlines deadlines = new Deadlines(bounds, clock, tasks);
         WebServerConfig.Builder config =
-                WebServer.builder()
+                config(bounds, deadlines, door)
                         .host(listen.host())
                         .port(listen.port())
-                        .shutdownHook(false)
-                        .featuresDiscoverServices(false)
-                        .backlog(Bounds.BACKLOG)
-                        .maxTcpConnections(bounds.connections())
-                        .maxPayloadSize(Bounds.LARGEST_READ)
-                        .idleConnectionTimeout(bounds.idle())
-                        .idleConnectionPeriod(bounds.arrival().dividedBy(3))
                         // Head and body are written apart: without this the body would wait for
                         // the client to acknowledge the head, which takes it 40 ms.
                         .connectionOptions(o -> o.readTimeout(bounds.idle()).tcpNoDelay(true))
-                        .directHandlers(refusals())
-                        .errorHandling(e -> e.includeEntity(false).logAllMessages(false))
-                        .protocolsDiscoverServices(false)
-                        .addProtocol(http1(bounds))
-                        .addConnectionSelector(http2(bounds, deadlines))
-                        .routing(routing(new Exchange(door, bounds, deadlines)));
+                        .addConnectionSelector(http2(bounds, deadlines));
         listen.tls().ifPresent(context -> config.tls(tls(context, deadlines)));
         return new HttpServer(config.build().start(), deadlines);
+    }
+
+    /**
+     * Serves HTTP/1.1 without TLS on a Unix socket, and replaces a socket file that a killed
+     * process left behind. Requests appear to come from loopback.
+     *
+     * @param socket in a directory that only its owner can enter
+     * @throws IOException if the path is too long for a socket or its file system has no sockets
+     */
+    public static HttpServer start(
+            Path socket, Function<Request, Response> door, Clock clock, Tasks tasks)
+            throws IOException {
+        Files.deleteIfExists(socket);
+        Deadlines deadlines = new Deadlines(Bounds.PUBLIC, clock, tasks);
+        try {
+            WebServer server =
+                    config(Bounds.PUBLIC, deadlines, door)
+                            .bindAddress(UnixDomainSocketAddress.of(socket))
+                            .build()
+                            .start();
+            return new HttpServer(server, deadlines);
+        } catch (RuntimeException e) {
+            deadlines.close();
+            throw new IOException("cannot listen on " + socket, e);
+        }
+    }
+
+    private static WebServerConfig.Builder config(
+            Bounds bounds, Deadlines deadlines, Function<Request, Response> door) {
+        LIBRARY.setLevel(Level.OFF);
+        return WebServer.builder()
+                .shutdownHook(false)
+                .featuresDiscoverServices(false)
+                .backlog(Bounds.BACKLOG)
+                .maxTcpConnections(bounds.connections())
+                .maxPayloadSize(Bounds.LARGEST_READ)
+                .idleConnectionTimeout(bounds.idle())
+                .idleConnectionPeriod(bounds.arrival().dividedBy(3))
+                .directHandlers(refusals())
+                .errorHandling(e -> e.includeEntity(false).logAllMessages(false))
+                .protocolsDiscoverServices(false)
+                .addProtocol(http1(bounds))
+                .routing(routing(new Exchange(door, bounds, deadlines)));
     }
 
     /** The port that it listens on. */
