@@ -8,7 +8,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +30,8 @@ final class BadInputTest {
 
     @TempDir Path directory;
 
-    /** One for most commands: making it takes far longer than running one. */
-    private final CommandLine line = Line.commands();
+    /** By first word: making a parser takes far longer than running one. */
+    private final Map<String, CommandLine> lines = new HashMap<>();
 
     private List<String> rubbish() throws IOException {
         Path huge = directory.resolve("huge");
@@ -57,7 +59,7 @@ final class BadInputTest {
                                     ? Answer.problem(400, "malformed_request")
                                     : Answer.problem(404, "not_found"));
             List<String> all = rubbish();
-            leaves(line, List.of(), command -> everyPlace(command, all));
+            leaves(Line.commands(), List.of(), command -> everyPlace(command, all));
         }
     }
 
@@ -120,8 +122,12 @@ final class BadInputTest {
     private void tried(List<String> words) {
         List<String> all = new ArrayList<>(words);
         all.add(all.indexOf("--"), "--data-dir=" + directory);
-        boolean fresh = words.getFirst().equals("status");
-        Line.Ended ended = Line.run(fresh ? Line.commands() : line, all);
+        String name = words.getFirst();
+        boolean fresh = name.equals("status");
+        Line.Ended ended =
+                Line.run(
+                        fresh ? Line.commands(name) : lines.computeIfAbsent(name, Line::commands),
+                        all);
         String said = ended.err();
         assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("should not");
         assertThat(said.length()).as(shown(words)).isLessThan(3000);

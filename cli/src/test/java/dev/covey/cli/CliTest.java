@@ -113,6 +113,23 @@ final class CliTest {
     }
 
     @Test
+    void aServerWithACertificateOfAnotherClusterGetsNoRequest(@TempDir Path other) {
+        try (FakeMaster _ = new FakeMaster(empty);
+                FakeMaster stranger = new FakeMaster(other)) {
+            for (Path data : List.of(empty, empty.resolve("without-a-ca"))) {
+                assertThat(Line.run(data, "user", "create", "a", "--server", stranger.url()).exit())
+                        .isEqualTo(6);
+            }
+            assertThat(stranger.asked()).isEmpty();
+        }
+    }
+
+    @Test
+    void aPortOutOfRangeIsUsage() {
+        assertThat(run("status", "--server", "127.0.0.1:99999")).isEqualTo(2);
+    }
+
+    @Test
     void anAddressThatIsNotHttpsIsRefusedBeforeATokenLeaves() {
         assertThat(run("status", "--server", "http://127.0.0.1:1", "--token", "t")).isEqualTo(2);
     }

@@ -85,7 +85,7 @@ final class FakeMaster implements AutoCloseable {
 
     private static SSLContext context(P256Key key, List<? extends Certificate> chain)
             throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would hash the password for 0.1 s
         store.load(null, null);
         char[] none = {};
         store.setKeyEntry("k", key.privateKey(), none, chain.toArray(Certificate[]::new));

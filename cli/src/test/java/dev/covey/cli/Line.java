@@ -21,15 +21,15 @@ final class Line {
 
     private Line() {}
 
-    static CommandLine commands() {
-        return Cli.commandLine("test", Cli.commands(InstantSource.system()));
+    static CommandLine commands(String... arguments) {
+        return Cli.commandLine("test", Cli.commands(InstantSource.system()), arguments);
     }
 
     /** Runs one command against the master that a data directory leads to. */
     static Ended run(Path dataDirectory, List<String> words) {
         List<String> all = new ArrayList<>(words);
         all.add("--data-dir=" + dataDirectory);
-        return run(commands(), all);
+        return run(commands(all.getFirst()), all);
     }
 
     /** Runs one command. */

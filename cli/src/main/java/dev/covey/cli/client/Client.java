@@ -1,24 +1,28 @@
 package dev.covey.cli.client;
 
+import dev.covey.cli.client.HttpConnection.Request;
+import dev.covey.cli.client.HttpConnection.Response;
 import dev.covey.cli.output.Cells;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Calls one master. Every write carries a request id, so that it is applied once although the JDK
- * sends it a second time when the connection breaks; a write without an answer is never taken for
- * one that was not done. For one thread at a time.
+ * Calls one master. Every write carries a request id, so that it is applied once although it is
+ * sent a second time when the connection breaks; a write without an answer is never taken for one
+ * that was not done. For one thread at a time.
  */
 public final class Client {
 
@@ -26,15 +30,15 @@ public final class Client {
     public static final String CLUSTERS = "/v1/clusters";
 
     private static final String SELF = CLUSTERS + "/self";
-    private static final int CONNECT_MILLIS = 10_000;
-    private static final int READ_MILLIS = 60_000;
     private static final int LARGEST = 64 << 20;
     private static final int LARGEST_PAGE = 5000;
     private static final int MOST_ITEMS = 1_000_000;
 
     private final Target target;
-    private final Trust trust;
     private final String cluster;
+
+    /** The TLS connection of the last request; the JDK closes it when this client is collected. */
+    private @Nullable HttpConnection idle;
 
     /** A client of a target; nothing is sent yet. */
     public Client(Target target) {
@@ -42,18 +46,13 @@ public final class Client {
     }
 
     private Client(Target target, String cluster) {
-        this(target, Trust.of(target.caFile()), cluster);
-    }
-
-    private Client(Target target, Trust trust, String cluster) {
         this.target = target;
-        this.trust = trust;
         this.cluster = cluster;
     }
 
     /** The same master, asked about a linked cluster; null for its own. */
     public Client about(@Nullable String nameOrId) {
-        return nameOrId == null ? this : new Client(target, trust, cluster(nameOrId));
+        return nameOrId == null ? this : new Client(target, cluster(nameOrId));
     }
 
     /** The path of the cluster with this name or id, which the master must show. */
@@ -85,11 +84,6 @@ public final class Client {
                             + " list are kept by each cluster itself. Ask it with --server.");
         }
         return cluster + path.substring(SELF.length());
-    }
-
-    /** Where it calls. */
-    public Target target() {
-        return target;
     }
 
     /** Reads. */
@@ -144,7 +138,7 @@ public final class Client {
 
     /** Changes a part. */
     public Reply patch(String path, Object body) {
-        return Patch.send(target, trust, at(path), Json.bytes(body));
+        return call("PATCH", path, body);
     }
 
     /** Deletes. */
@@ -158,34 +152,54 @@ public final class Client {
     }
 
     private Reply call(String method, String path, @Nullable Object body) {
-        boolean mayBeDone = false;
+        Request request = request(method, path, body, "application/json");
+        int sent = 0;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                HttpConnection connection = connection();
+                sent++;
+                return exchange(connection, request);
+            } catch (IOException e) {
+                if (attempt > 1 || sent == 0 || e instanceof SocketTimeoutException) {
+                    throw unreachable(sent > 0 && !method.equals("GET"), e);
+                }
+            }
+        }
+    }
+
+    private HttpConnection connection() throws IOException {
+        HttpConnection kept = idle;
+        idle = null;
+        if (kept != null) {
+            if (!kept.isStale()) {
+                return kept;
+            }
+            kept.close();
+        }
+        return new HttpConnection(target);
+    }
+
+    private Reply exchange(HttpConnection connection, Request request) throws IOException {
         try {
-            HttpsURLConnection connection = open(method, path);
-            if (body != null) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty(
-                        "Content-Type",
-                        body instanceof byte[] ? "application/octet-stream" : "application/json");
+            Response response = connection.send(request);
+            byte[] content = response.body().readNBytes(LARGEST);
+            if (connection.usesTls() && content.length < LARGEST) {
+                idle = connection;
             }
-            connection.connect();
-            mayBeDone = !method.equals("GET");
-            if (body != null) {
-                connection
-                        .getOutputStream()
-                        .write(body instanceof byte[] bytes ? bytes : Json.bytes(body));
+            if (response.status() >= 400) {
+                throw refusal(response.status(), content);
             }
-            int status = connection.getResponseCode();
-            byte[] content = content(connection, status);
-            String stale = connection.getHeaderField("Covey-Stale-Seconds");
-            return reply(status, content, Optional.ofNullable(stale));
-        } catch (IOException e) {
-            throw unreachable(target, mayBeDone, e);
+            return new Reply(response.status(), content, response.staleSeconds());
+        } finally {
+            if (idle == null) {
+                connection.close();
+            }
         }
     }
 
     /** Another client of the same, for another thread. */
     public Client twin() {
-        return new Client(target, trust, cluster);
+        return new Client(target, cluster);
     }
 
     /** Opens a stream of events; the caller closes it. */
@@ -199,61 +213,49 @@ public final class Client {
     }
 
     private InputStream events(String method, String path, @Nullable Object body) {
+        Request request = request(method, path, body, "text/event-stream");
         boolean mayBeDone = false;
         try {
-            HttpsURLConnection connection = open(method, path);
-            connection.setReadTimeout(READ_MILLIS); // masters send a sign of life
-            connection.setRequestProperty("Accept", "text/event-stream");
-            if (body != null) {
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", "application/json");
-                connection.connect();
-                mayBeDone = true;
-                connection.getOutputStream().write(Json.bytes(body));
+            HttpConnection connection = new HttpConnection(target);
+            mayBeDone = body != null;
+            try {
+                return successful(connection.send(request)).body();
+            } catch (IOException | Refusal e) {
+                connection.close();
+                throw e;
             }
-            int status = connection.getResponseCode();
-            if (status >= 400) {
-                throw refusal(status, content(connection, status));
-            }
-            return connection.getInputStream();
         } catch (IOException e) {
-            throw unreachable(target, mayBeDone, e);
+            throw unreachable(mayBeDone, e);
         }
     }
 
-    private HttpsURLConnection open(String method, String path) throws IOException {
-        HttpsURLConnection connection =
-                (HttpsURLConnection)
-                        trust.reached(URI.create(target.server() + at(path)))
-                                .toURL()
-                                .openConnection();
-        trust.apply(connection);
-        connection.setConnectTimeout(CONNECT_MILLIS);
-        connection.setReadTimeout(READ_MILLIS);
-        connection.setInstanceFollowRedirects(false);
-        connection.setRequestProperty("Accept", "application/json");
+    private Request request(String method, String path, @Nullable Object body, String accept) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Host", target.host() + ":" + target.port());
+        headers.put("Accept", accept);
         if (!target.token().isEmpty()) {
-            connection.setRequestProperty("Authorization", "Bearer " + target.token());
+            headers.put("Authorization", "Bearer " + target.token());
         }
-        connection.setRequestMethod(method);
         if (!method.equals("GET")) {
-            connection.setRequestProperty("Request-Id", UUID.randomUUID().toString());
+            headers.put("Request-Id", UUID.randomUUID().toString());
         }
-        return connection;
+        byte[] content = new byte[0];
+        if (body instanceof byte[] bytes) {
+            headers.put("Content-Type", "application/octet-stream");
+            content = bytes;
+        } else if (body != null) {
+            headers.put("Content-Type", "application/json");
+            content = Json.bytes(body);
+        }
+        // Parsing keeps spaces and line breaks out of the request line.
+        return new Request(method, URI.create(at(path)).toASCIIString(), headers, content);
     }
 
-    private static byte[] content(HttpsURLConnection connection, int status) throws IOException {
-        try (InputStream in =
-                status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
-            return in == null ? new byte[0] : in.readNBytes(LARGEST);
+    private static Response successful(Response response) throws IOException {
+        if (response.status() >= 400) {
+            throw refusal(response.status(), response.body().readNBytes(LARGEST));
         }
-    }
-
-    static Reply reply(int status, byte[] content, Optional<String> staleSeconds) {
-        if (status >= 400) {
-            throw refusal(status, content);
-        }
-        return new Reply(status, content, staleSeconds);
+        return response;
     }
 
     private static Refusal refusal(int status, byte[] content) {
@@ -268,7 +270,7 @@ public final class Client {
         }
     }
 
-    static Refusal unreachable(Target target, boolean mayBeDone, IOException e) {
+    private Refusal unreachable(boolean mayBeDone, IOException e) {
         if (mayBeDone) {
             return new Refusal(
                     ExitCode.UNKNOWN,

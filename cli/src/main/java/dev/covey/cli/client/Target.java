@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -17,8 +18,9 @@ import tools.jackson.databind.JsonNode;
  * @param server base URL, such as {@code https://10.0.0.1:8443}
  * @param token bearer token; empty for none
  * @param caFile PEM file of the cluster's authorities; absent to trust what the machine trusts
+ * @param socket Unix socket of a master on this machine, which is tried before {@code server}
  */
-public record Target(String server, String token, Optional<Path> caFile) {
+public record Target(String server, String token, Optional<Path> caFile, Optional<Path> socket) {
 
     private static final Pattern SERVER =
             Pattern.compile("https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?/?");
@@ -32,6 +34,24 @@ public record Target(String server, String token, Optional<Path> caFile) {
                             + " characters or is too long. Copy it as 'covey token create' showed"
                             + " it.");
         }
+    }
+
+    /** A master that is reached over TLS only. */
+    public Target(String server, String token, Optional<Path> caFile) {
+        this(server, token, caFile, Optional.empty());
+    }
+
+    /** The server's host name or address; an IPv6 address keeps its brackets. */
+    String host() {
+        return parse(server).group(1);
+    }
+
+    int port() {
+        return port(parse(server));
+    }
+
+    private static int port(Matcher url) {
+        return url.group(2) == null ? 443 : Integer.parseInt(url.group(2).substring(1));
     }
 
     /** What the options and the environment say; absent parts are null. */
@@ -54,25 +74,32 @@ public record Target(String server, String token, Optional<Path> caFile) {
         Target found = local.or(() -> context).orElseThrow(Target::nowhere);
         return asked.token() == null
                 ? found
-                : new Target(found.server, asked.token(), found.caFile);
+                : new Target(found.server, asked.token(), found.caFile, found.socket);
     }
 
     /** A base URL as a person gives it, without what may be left out. */
     public static String base(String server) {
-        String url = server.contains("://") ? server : "https://" + server;
-        if (url.length() > 300 || !SERVER.matcher(url).matches()) {
+        String url = parse(server).group();
+        return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+    }
+
+    private static Matcher parse(String server) {
+        Matcher url = SERVER.matcher(server.contains("://") ? server : "https://" + server);
+        if (server.length() > 300 || !url.matches() || port(url) > 65_535) {
             throw new Refusal(
                     ExitCode.USAGE,
                     "Expected --server to be an address such as https://10.0.0.1:8443, but it is"
                             + " '%s'.".formatted(Cells.quoted(server)));
         }
-        return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+        return url;
     }
 
     private static Optional<Target> local(Path dataDirectory) {
         Path file = dataDirectory.resolve("run").resolve("local.json");
         try {
-            return Optional.of(read(Json.readTree(Files.readAllBytes(file))));
+            Target saved = read(Json.readTree(Files.readAllBytes(file)));
+            Optional<Path> socket = Optional.of(file.resolveSibling("api.sock"));
+            return Optional.of(new Target(saved.server, saved.token, saved.caFile, socket));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -47,6 +47,7 @@ final class LibraryFenceTest {
                 fence("io.micrometer.", 1, "master", "dist"),
                 fence("org.cryptomator.jfuse.", 1, "agent.files"),
                 fence("picocli.", ANY, "cli", "dist"),
+                fence("org.apache.hc.", 1, "cli.client"),
                 fence("org.jline.", 1, "cli"),
                 fence("ch.qos.logback.", ANY, "dist"),
                 fence(

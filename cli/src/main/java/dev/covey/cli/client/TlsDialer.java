@@ -1,0 +1,92 @@
+package dev.covey.cli.client;
+
+import dev.covey.pki.tls.Tls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Opens TLS connections to a master. With the cluster's CA file it accepts any certificate that
+ * this CA signed, whatever its name, because nodes change names and addresses. Without one it uses
+ * the machine's trust store and verifies the host name.
+ */
+final class TlsDialer {
+
+    private static final int CONNECT_MILLIS = 10_000;
+
+    /** The time for an address while the host name has others to try. */
+    private static final int FAILOVER_MILLIS = 2000;
+
+    private TlsDialer() {}
+
+    /** Connects and completes the handshake, so a failure here means that no request was sent. */
+    static Socket dial(String host, int port, Optional<Path> caFile, int readMillis)
+            throws IOException {
+        SSLSocketFactory factory =
+                caFile.map(file -> Tls.outside(certificates(file)).getSocketFactory())
+                        .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        Socket tcp = connect(host, port);
+        try {
+            tcp.setTcpNoDelay(true);
+            tcp.setSoTimeout(readMillis);
+            SSLSocket tls = (SSLSocket) factory.createSocket(tcp, host, port, true);
+            tls.setSSLParameters(caFile.isPresent() ? Tls.clusterClient() : verifyingName(tls));
+            tls.startHandshake();
+            return tls;
+        } catch (IOException e) {
+            tcp.close();
+            throw e;
+        }
+    }
+
+    private static SSLParameters verifyingName(SSLSocket socket) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        return parameters;
+    }
+
+    /** A host name may resolve to several masters, some of which are down. */
+    private static Socket connect(String host, int port) throws IOException {
+        InetAddress[] addresses = InetAddress.getAllByName(host);
+        for (int i = 0; ; i++) {
+            boolean last = i == addresses.length - 1;
+            Socket socket = new Socket();
+            try {
+                socket.connect(
+                        new InetSocketAddress(addresses[i], port),
+                        last ? CONNECT_MILLIS : FAILOVER_MILLIS);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                if (last) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static List<X509Certificate> certificates(Path caFile) {
+        try (InputStream in = Files.newInputStream(caFile)) {
+            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (IOException | CertificateException e) {
+            throw new Refusal(
+                    ExitCode.FAILED,
+                    "Expected the cluster's certificates in %s, but they cannot be read: %s"
+                            .formatted(caFile, e.getMessage()));
+        }
+    }
+}
