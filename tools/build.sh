@@ -7,8 +7,8 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main console ! -path 'console/dist*' \
-        ! -path 'console/target*' ! -path '*/node_modules*' "$@" 2>/dev/null
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main console \( -name node_modules \
+        -o -path console/dist -o -path console/target \) -prune -o "$@" 2>/dev/null
 )
 
 digest() (
@@ -74,8 +74,12 @@ npm_install() {
         npm install --no-save --no-audit --no-fund --prefer-offline
 }
 
+# A build ends before Java's optimizing compiler would pay for the processor time that it takes.
+export MAVEN_OPTS="-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m \
+${MAVEN_OPTS:-}"
+
 run_maven() (
-    cd "$root" && MAVEN_OPTS="-Xmx1g ${MAVEN_OPTS:-}" "$maven" -B -ntp "$@" </dev/null
+    cd "$root" && "$maven" -B -ntp "$@" </dev/null
 )
 
 # Copies what Maven made to a folder of its own: a running program keeps the files that it opened.
@@ -84,7 +88,8 @@ publish() {
     local made=$root/dist/target/app all=$root/build/app old
     app=$all/$(date +%Y%m%d-%H%M%S)-$$
     mkdir -p "$app" && cp -a "$made/." "$app/" && ln -s "$jdk" "$app/runtime" &&
-        "$jdk/bin/java" "$root/tools/Lift.java" "$app"/lib/{picocli,bc*-jdk18on}-*.jar &&
+        "$jdk/bin/java" -XX:TieredStopAtLevel=1 "$root/tools/Lift.java" \
+            "$app"/lib/{picocli,bc*-jdk18on}-*.jar &&
         ln -s "$app" "$all/new" && mv -T "$all/new" "$all/current" ||
         die "Expected to copy the program to $app."
     for old in "$all"/*; do
@@ -113,9 +118,8 @@ build_all() {
     jdk=$JAVA_HOME
     publish
     add_xray
-    # Commands start in a third of the time from this; a node's cache takes longer to make, so only
-    # installed programs have one (covey-warm).
-    COVEY_TRAIN=1 "$app/bin/covey" --help >/dev/null 2>&1 </dev/null
+    # The caches for nodes take too long to make after each change; installed programs have them.
+    "$app/bin/covey-warm" cli >/dev/null 2>&1 </dev/null 9>&-
     printf 'digest=%q\njdk=%q\napp=%q\n' "$now" "$jdk" "$app" >"$state.new.text"
     touch -r "$state.new" "$state.new.text" && mv "$state.new.text" "$state"
 }

@@ -5,6 +5,9 @@ import dev.covey.dist.command.NodeCommandLine;
 import dev.covey.dist.program.Logging;
 import dev.covey.dist.program.Version;
 import dev.covey.runtime.time.Clock;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Set;
@@ -22,9 +25,27 @@ public final class Main {
         if (!Collections.disjoint(Arrays.asList(arguments), SERVING)) {
             System.setProperty(Logging.LEVEL, "INFO");
         }
+        boolean training = arguments.length == 0 && System.getenv("COVEY_TRAIN") != null;
+        int exit = training ? train() : run(arguments);
+        // System.exit searches every jar for a logger, which takes a fifth of a short command.
+        if (exit != 0 || Thread.activeCount() > 1) {
+            System.exit(exit);
+        }
+    }
+
+    private static int run(String[] arguments) {
         var commands = Cli.commands(Clock.system());
         NodeCommandLine.addTo(commands);
         String[] words = Cli.ordered(arguments);
-        System.exit(Cli.commandLine(Version.text(), commands, words).execute(words));
+        return Cli.commandLine(Version.text(), commands, words).execute(words);
+    }
+
+    /**
+     * Runs one command per line of standard input, for {@code covey-warm}: the JVM builds its class
+     * cache from a single process. Returns the highest exit code.
+     */
+    private static int train() {
+        var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        return input.lines().mapToInt(line -> run(line.split(" "))).max().orElse(0);
     }
 }

@@ -30,7 +30,14 @@ final class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"up", "server", "--data-dir /d join s", "-o json create n", "--no-wait up"})
+            strings = {
+                "up",
+                "server",
+                "--data-dir /d join s",
+                "-o json create n",
+                "--no-wait up",
+                "standby follow s"
+            })
     void aNodeGetsTheFlagsOfAServer(String line) {
         assertThat(start(line))
                 .contains("-XX:+ExitOnOutOfMemoryError")
