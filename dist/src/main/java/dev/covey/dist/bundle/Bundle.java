@@ -69,7 +69,8 @@ public final class Bundle {
         Tarball known = made;
         if (known == null || !Files.isReadable(known.file())) {
             try {
-                known = find();
+                Path file = packed();
+                known = new Tarball(file, sha256(file), architecture());
             } catch (IOException e) {
                 throw failed(String.valueOf(e.getMessage()));
             }
@@ -109,7 +110,7 @@ public final class Bundle {
         try {
             Files.createDirectories(shelf);
             if (shelf.toFile().getUsableSpace() >= ROOM_TO_PREPARE) {
-                tarball();
+                packed();
             }
         } catch (IOException | ProblemException e) {
             LOG.warn("The program is not packed yet for further servers: {}", e.getMessage());
@@ -154,7 +155,7 @@ public final class Bundle {
         }
     }
 
-    private Tarball find() throws IOException {
+    private synchronized Path packed() throws IOException {
         String architecture = architecture();
         Path file = shelf.resolve("covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
         Files.createDirectories(shelf);
@@ -165,7 +166,7 @@ public final class Bundle {
                 pack(file);
             }
         }
-        return new Tarball(file, sha256(file), architecture);
+        return file;
     }
 
     private void pack(Path file) throws IOException {
