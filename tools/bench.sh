@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 # Measures, beside the peers where they are on the machine. Expects $root and the functions of
-# build.sh and test.sh.
+# build.sh.
 
 # What figures are compared with, and what asks for them.
-bench_packages=(etcd-server wrk)
+bench_packages=(etcd-server etcd-client wrk)
 
 # dev_bench [NAME...] [--quick|--long] [-o json]
 dev_bench() {
@@ -26,6 +26,6 @@ dev_bench() {
     cp -r "$root/dist/src/test/resources/." "$classes"
     COVEY_XRAY=$(readlink -f "$app/bin/xray") "$jdk/bin/java" -XX:+UseSerialGC -Xmx512m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" \
+        -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
         -Dcovey.bench.classes="$classes" -cp "$classes:$app/lib/*:$junit" dev.covey.bench.Bench "$@"
 }

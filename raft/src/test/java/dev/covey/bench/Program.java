@@ -69,12 +69,13 @@ final class Program {
         this.log = log;
     }
 
-    /** Copies the program that the property {@code covey.app} names; without its caches. */
+    /** Copies the program that the property {@code covey.app} names, without caches for nodes. */
     static Program copy(Path directory) {
         Path from = Path.of(System.getProperty("covey.app"));
         Program copy = new Program(directory.resolve("app"), directory.resolve("log.txt"));
         copy.run(List.of("cp", "-a", from.toString(), copy.home.toString()));
         copy.run(List.of("rm", "-rf", copy.home.resolve("cache").toString()));
+        copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "cli"));
         return copy;
     }
 
@@ -147,7 +148,7 @@ final class Program {
         }
     }
 
-    private List<String> command(String... arguments) {
+    List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(home.resolve("bin/covey").toString()));
         command.addAll(List.of(arguments));
         return command;

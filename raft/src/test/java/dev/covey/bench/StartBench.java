@@ -35,7 +35,7 @@ final class StartBench {
     }
 
     /** In turns, so that what disturbs one disturbs both. */
-    private void measure(Program.Home built, Program.Home installed) {
+    private void measure(Program.Home built, Program.Home installed) throws IOException {
         List<Double> builtMillis = new ArrayList<>();
         List<Double> installedMillis = new ArrayList<>();
         for (int i = 0; i < findings.times(3, 9); i++) {
@@ -44,8 +44,8 @@ final class StartBench {
         }
         tell("ready/built", Findings.middle(builtMillis), "ms", Aim.atMost(3000));
         tell("ready/installed", Findings.middle(installedMillis), "ms", Aim.atMost(1500));
-        running(built, "built");
-        running(installed, "installed");
+        running(built, "built", List.of(System.getProperty("covey.root") + "/covey"));
+        running(installed, "installed", installed.program().command());
     }
 
     private static double start(Program.Home home) {
@@ -54,19 +54,13 @@ final class StartBench {
         }
     }
 
-    private void running(Program.Home home, String how) {
+    private void running(Program.Home home, String how, List<String> launcher) throws IOException {
         try (Program.Node server = home.up();
                 Program.Node worker = home.worker()) {
             Load.pause(SETTLED_MILLIS);
             tell("memory/server/" + how, server.memory() / MIB, "MiB", Aim.atMost(220));
             tell("memory/worker/" + how, worker.memory() / MIB, "MiB", Aim.atMost(80));
-            List<Double> millis = new ArrayList<>();
-            for (int i = 0; i < findings.times(5, 15); i++) {
-                long began = System.nanoTime();
-                home.covey("status");
-                millis.add((System.nanoTime() - began) / 1e6);
-            }
-            tell("status/" + how, Findings.middle(millis), "ms", Aim.atMost(200));
+            new StatusBench(findings).run(how, launcher, home.data());
         }
     }
 

@@ -79,6 +79,19 @@ final class Target implements AutoCloseable {
         return Ports.connect(doors.get(member), tls, client.resolve("authorities.crt"));
     }
 
+    /** The command that asks the first member for its health. */
+    List<String> healthCommand() {
+        Path client = directory.resolve("client");
+        return List.of(
+                "etcdctl",
+                "--endpoints=https://127.0.0.1:" + doors.getFirst(),
+                "--cacert=" + client.resolve("authorities.crt"),
+                "--cert=" + client.resolve("node.crt"),
+                "--key=" + client.resolve("node.key"),
+                "endpoint",
+                "health");
+    }
+
     private void killAll() {
         processes.forEach(Process::destroyForcibly);
     }
