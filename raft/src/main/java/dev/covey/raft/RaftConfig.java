@@ -49,9 +49,10 @@ public record RaftConfig(
             this(timing, snapshots, admits, any -> false, any -> true);
         }
 
-        /** For a local network. */
+        /** For a local network, unless the system property {@code covey.timing} is {@code wan}. */
         public static Habits usual(Predicate<String> admits) {
-            return new Habits(Timing.LAN, SnapshotPolicy.USUAL, admits);
+            boolean wan = "wan".equals(System.getProperty("covey.timing"));
+            return new Habits(wan ? Timing.WAN : Timing.LAN, SnapshotPolicy.USUAL, admits);
         }
 
         /** The same where some members are witnesses. */
