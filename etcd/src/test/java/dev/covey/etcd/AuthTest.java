@@ -9,10 +9,12 @@ import dev.covey.runtime.store.View;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users and roles are judged as in etcd, on every member. */
+@Tag("long")
 class AuthTest {
 
     private static final List<Step> USERS =

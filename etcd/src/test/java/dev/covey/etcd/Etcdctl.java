@@ -39,6 +39,8 @@ final class Etcdctl {
         List<String> line = new ArrayList<>();
         line.add(PROGRAM.toString());
         line.addAll(List.of("--endpoints", endpoints));
+        // The defaults, 2 s and 5 s, are too short to hash a password on a busy machine.
+        line.addAll(List.of("--dial-timeout=30s", "--command-timeout=30s"));
         line.addAll(words);
         try {
             Process process = started(line);

@@ -8,12 +8,14 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The families of etcdctl's commands, and their flags, that other tests leave out. */
+@Tag("long")
 class EtcdctlFamiliesTest {
 
     private static final List<Step> KEYS =

@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three members has a damaged disk: it stops, the others go on, and it comes back anew. */
+@Tag("long")
 class DamagedMinorityTest {
 
     @TempDir Path directory;

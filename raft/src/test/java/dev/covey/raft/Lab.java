@@ -69,6 +69,12 @@ public final class Lab implements AutoCloseable {
         return this;
     }
 
+    /** With time-outs that a busy machine does not exceed, at the price of a slower start. */
+    Lab unhurried() {
+        timing = new Timing(Duration.ofSeconds(3), Duration.ofSeconds(6), BOUND);
+        return this;
+    }
+
     /** One member is a witness: it votes and does not lead. */
     Lab witness(int number) {
         witness = number;

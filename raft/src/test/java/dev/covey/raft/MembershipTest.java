@@ -27,10 +27,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members come as learners, vote when they have caught up, lead when asked, and go. */
+@Tag("long")
 class MembershipTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);

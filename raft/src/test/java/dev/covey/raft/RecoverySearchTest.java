@@ -15,10 +15,12 @@ import dev.covey.runtime.store.MachineView;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a survivor has, and what others have beyond it. */
+@Tag("long")
 class RecoverySearchTest {
 
     @TempDir Path directory;

@@ -11,10 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members keep what a store keeps. */
+@Tag("long")
 class TripleRaftConformanceTest extends StoreConformance {
 
     @TempDir Path directory;
@@ -23,7 +25,7 @@ class TripleRaftConformanceTest extends StoreConformance {
 
     @BeforeEach
     void found() {
-        lab = new Lab(directory).found(3);
+        lab = new Lab(directory).unhurried().found(3);
         leader = lab.leader();
     }
 

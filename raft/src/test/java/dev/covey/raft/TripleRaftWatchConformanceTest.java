@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members keep what a watch keeps. */
+@Tag("long")
 class TripleRaftWatchConformanceTest extends WatchConformance {
 
     @TempDir Path directory;
@@ -17,7 +19,7 @@ class TripleRaftWatchConformanceTest extends WatchConformance {
 
     @BeforeEach
     void found() {
-        lab = new Lab(directory).found(3);
+        lab = new Lab(directory).unhurried().found(3);
         leader = lab.leader();
     }
 

@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of two members is taken out, and dies before it has agreed. */
+@Tag("long")
 class TwoToOneTest {
 
     @TempDir Path directory;

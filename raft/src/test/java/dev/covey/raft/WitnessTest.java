@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two masters and a witness: one of the three may be lost, whichever it is. */
+@Tag("long")
 class WitnessTest {
 
     private static final int WITNESS = 3;

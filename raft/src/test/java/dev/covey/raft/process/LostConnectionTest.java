@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A machine that comes back under another address, or after a power cut, leaves connections behind
  * that both ends take for good. Ratis alone waited for room in them until the system gave them up.
  */
+@Tag("long")
 class LostConnectionTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);

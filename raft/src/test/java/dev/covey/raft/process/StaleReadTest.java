@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * own read index fails: a leader that is cut off answers reads for some hundred milliseconds after
  * another has acknowledged a newer write.
  */
+@Tag("long")
 class StaleReadTest {
 
     private static final Duration BOUND = Duration.ofSeconds(60);

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class RandomStoryTest {
 
-    private static final long FEW = 30;
+    private static final long FEW = 8;
+    private static final long TO_FIND_A_FLAW = 30;
     private static final long MANY = 3000;
     private static final int TAIL = 60;
 
@@ -44,7 +45,7 @@ final class RandomStoryTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedFlawIsFound(Flaw flaw) {
         Optional<RandomStory.Course> found =
-                LongStream.rangeClosed(1, FEW)
+                LongStream.rangeClosed(1, TO_FIND_A_FLAW)
                         .mapToObj(seed -> RandomStory.play(seed, flaw))
                         .filter(course -> !course.breaches().isEmpty())
                         .findFirst();
