@@ -17,15 +17,35 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** A TLS 1.3 site for {@code www.example.com} on loopback that echoes what it is sent. */
 final class TlsSite implements AutoCloseable {
 
     private static final String PASSWORD = "masquerade";
 
+    private static @Nullable SSLContext shared;
+
     private final SSLServerSocket server;
 
     TlsSite(Path directory) throws IOException, GeneralSecurityException, InterruptedException {
+        server =
+                (SSLServerSocket)
+                        context(directory)
+                                .getServerSocketFactory()
+                                .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        SSLParameters parameters = server.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+        server.setSSLParameters(parameters);
+        Thread.ofVirtual().start(this::accept);
+    }
+
+    /** All sites share one certificate: making it takes a second of processor time. */
+    private static synchronized SSLContext context(Path directory)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        if (shared != null) {
+            return shared;
+        }
         Path store = directory.resolve("site.p12");
         Process keytool =
                 new ProcessBuilder(
@@ -60,14 +80,8 @@ final class TlsSite implements AutoCloseable {
         factory.init(keys, PASSWORD.toCharArray());
         SSLContext context = SSLContext.getInstance("TLSv1.3");
         context.init(factory.getKeyManagers(), null, null);
-        server =
-                (SSLServerSocket)
-                        context.getServerSocketFactory()
-                                .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        SSLParameters parameters = server.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
-        server.setSSLParameters(parameters);
-        Thread.ofVirtual().start(this::accept);
+        shared = context;
+        return context;
     }
 
     int port() {
