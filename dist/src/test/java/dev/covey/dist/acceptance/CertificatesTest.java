@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * connection between them ends; those of a removed node do.
  */
 @Tag("acceptance")
+@Tag("shared")
 final class CertificatesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -28,34 +29,29 @@ final class CertificatesTest {
 
     @Test
     void allIsReplacedWhileEverythingGoesOn() {
-        Machines.play(
-                machines -> {
-                    new Told(machines).tell();
-                });
+        SharedCluster.borrow(cluster -> new Told(cluster).tell());
     }
 
     /** What happens to four machines. */
     private static final class Told {
+        private final SharedCluster cluster;
         private final Machines machines;
         private final Host one;
         private final Host two;
         private final Host three;
         private final Host four;
 
-        Told(Machines machines) {
-            this.machines = machines;
-            one = machines.host("one", 1);
-            two = machines.host("two", 2);
-            three = machines.host("three", 3);
+        Told(SharedCluster cluster) {
+            this.cluster = cluster;
+            machines = cluster.machines;
+            one = cluster.one;
+            two = cluster.two;
+            three = cluster.three;
             four = machines.host("four", 4);
         }
 
         void tell() {
-            Machines.ready(one, machines.start(one, "create", "create lab"));
-            join(two, "master");
-            Running third = join(three, "master");
-            join(four, "worker");
-            until("three vote", () -> votes() == 3);
+            cluster.join(four, "worker");
             until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
 
             Set<String> lines = lines();
@@ -73,7 +69,7 @@ final class CertificatesTest {
             assertThat(machines.tried(four, "join --dry-run --leave-current " + string))
                     .contains("covey join-info");
 
-            whoWasAwayComesBack(third);
+            whoWasAwayComesBack(cluster.process(three));
             nothingStaysOpen();
         }
 
@@ -83,7 +79,7 @@ final class CertificatesTest {
             third.await(SHORT);
             until("it is missed", () -> Machines.asked(one, "nodes").toString().contains("Lost"));
             machines.covey(one, "cert rotate --ca");
-            Machines.ready(three, machines.start(three, "again", "server"));
+            cluster.start(three, "server");
             until("three vote again", () -> votes() == 3);
             machines.covey(three, "route create by-three");
             until(
@@ -128,13 +124,6 @@ final class CertificatesTest {
                     "bash -c \"{ printf '%s'; sleep 600; } | openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key\""
                             .formatted(
                                     words, master.address(), port, port == 8443 ? "" : "-alpn h2"));
-        }
-
-        private Running join(Host host, String role) {
-            String string = machines.value(one, "join-info --role " + role);
-            return Machines.ready(
-                    host,
-                    machines.start(host, "join", "join --node-name " + host.name() + " " + string));
         }
 
         private List<JsonNode> items(String use) {

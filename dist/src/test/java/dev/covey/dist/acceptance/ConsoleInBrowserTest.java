@@ -36,7 +36,10 @@ final class ConsoleInBrowserTest {
     @Test
     void aClusterIsRunInARealBrowser() {
         String node = Machines.program("node", "COVEY_NODE");
-        String chromium = Machines.program("chromium", "CHROMIUM");
+        String chromium =
+                Machines.onPath("chromium-headless-shell")
+                        .filter(_ -> System.getenv("CHROMIUM") == null)
+                        .orElseGet(() -> Machines.program("chromium", "CHROMIUM"));
         Path playwright = console.resolve("node_modules/@playwright/test/cli.js");
         Assumptions.assumeTrue(
                 Files.exists(playwright), "needs the console's packages: ./dev test installs them");

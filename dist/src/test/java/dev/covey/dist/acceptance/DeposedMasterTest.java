@@ -1,21 +1,18 @@
 package dev.covey.dist.acceptance;
 
+import static dev.covey.dist.acceptance.Cluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Running;
 import dev.covey.model.json.Json;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The active master is frozen until another reigns, and goes on as if nothing had happened. */
 @Tag("acceptance")
+@Tag("shared")
 final class DeposedMasterTest {
 
     private static final Duration SOON = Duration.ofMinutes(4);
@@ -24,41 +21,28 @@ final class DeposedMasterTest {
 
     @Test
     void aMasterThatWasFrozenWritesNothingAndStandsBy() {
-        Machines.play(
-                machines -> {
-                    tell(machines);
-                });
+        SharedCluster.borrow(DeposedMasterTest::tell);
     }
 
-    private static void tell(Machines machines) {
-        Map<Host, Running> nodes = new TreeMap<>((a, b) -> a.name().compareTo(b.name()));
-        Host one = machines.host("one", 1);
-        nodes.put(one, Machines.ready(one, machines.start(one, "first", "create lab --no-worker")));
-        for (int i = 2; i <= 3; i++) {
-            Host host = machines.host("m" + i, i);
-            String string = machines.covey(one, "join-info --role master").strip();
-            string = string.substring(string.lastIndexOf('\n') + 1);
-            nodes.put(host, Machines.ready(host, machines.start(host, "join", "join " + string)));
-        }
-        until("three vote", () -> Machines.asked(one, "masters").at("/quorum/voters").asInt() == 3);
-        until("one is active", () -> nodes.keySet().stream().anyMatch(DeposedMasterTest::active));
-        Host old = nodes.keySet().stream().filter(DeposedMasterTest::active).findFirst().get();
-        Host other = nodes.keySet().stream().filter(h -> !h.equals(old)).findFirst().get();
+    private static void tell(SharedCluster cluster) {
+        Machines machines = cluster.machines;
+        Host old = cluster.one;
+        Host other = cluster.two;
         String epoch = epoch(machines, other);
         String token = token(old);
 
-        Objects.requireNonNull(nodes.get(old)).signal("STOP");
+        cluster.process(old).signal("STOP");
         // It takes this in as soon as it runs again, still in the belief that it leads.
         Running late = old.start("late", post(token, "late"));
-        until("another is active", () -> nodes.keySet().stream().anyMatch(h -> reigns(h, old)));
+        until("another is active", () -> cluster.masters().stream().anyMatch(h -> reigns(h, old)));
         until("it writes", () -> machines.exit(other, "route create meanwhile") == 0);
-        Objects.requireNonNull(nodes.get(old)).signal("CONT");
+        cluster.process(old).signal("CONT");
 
         assertThat(late.await(SOON)).isLessThan(30);
         until("the old one stands by", () -> standsBy(old));
         String status = late.output().strip();
         assertThat(status).as("the late write").matches(".*(201|409|5\\d\\d)");
-        for (Host host : nodes.keySet()) {
+        for (Host host : cluster.masters()) {
             until(
                     "all know the same",
                     () -> machines.covey(host, "route list").contains("meanwhile"));
@@ -67,8 +51,8 @@ final class DeposedMasterTest {
             assertThat(!there || !status.endsWith("503")).isTrue();
         }
         assertThat(epoch(machines, old)).isNotEqualTo(epoch);
-        assertThat(nodes.keySet().stream().filter(DeposedMasterTest::active)).hasSize(1);
-        assertThat(Objects.requireNonNull(nodes.get(old)).alive()).isTrue();
+        assertThat(cluster.masters().stream().filter(DeposedMasterTest::active)).hasSize(1);
+        assertThat(cluster.process(old).alive()).isTrue();
         assertThat(machines.exit(old, "route create through-the-old-one")).isZero();
     }
 
@@ -105,13 +89,5 @@ final class DeposedMasterTest {
 
     private static String epoch(Machines machines, Host host) {
         return Json.readTree(Json.utf8(masters(machines, host))).path("epoch").asString();
-    }
-
-    private static void until(String what, Callable<Boolean> condition) {
-        Awaitility.await(what)
-                .atMost(SOON)
-                .pollInterval(Duration.ofMillis(200))
-                .ignoreExceptions()
-                .until(condition);
     }
 }

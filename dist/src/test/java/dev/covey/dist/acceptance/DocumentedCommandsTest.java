@@ -148,10 +148,14 @@ final class DocumentedCommandsTest {
 
         /** As after an installation, and a checkout in root's home. */
         private String installed() {
-            return "mkdir -p /etc/bash_completion.d /root/covey && printf '#!/bin/sh\\nexec env %s"
-                            .formatted(machines.command("\"$@\""))
-                    + "\\n' > /usr/local/bin/covey && chmod +x /usr/local/bin/covey"
-                    + " && ln -sf /usr/local/bin/covey /root/covey/covey";
+            return """
+            mkdir -p /etc/bash_completion.d /root/covey && cat >/usr/local/bin/covey <<'END'
+            #!/bin/sh
+            exec env %s
+            END
+            chmod +x /usr/local/bin/covey && ln -sf /usr/local/bin/covey /root/covey/covey
+            """
+                    .formatted(machines.command("\"$@\""));
         }
 
         void play(Fence fence) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Running;
-import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +64,7 @@ final class ElasticTest {
             refusesWhatCannotBe();
             until(
                     "the workers say what they have",
-                    () -> machines.covey(master, "node list -o json").contains("Ready"));
+                    () -> Machines.asked(master, "nodes").toString().contains("Ready"));
             assertThat(
                             machines.covey(
                                     master,
@@ -169,8 +168,14 @@ final class ElasticTest {
         }
 
         private JsonNode web() {
-            String shown = machines.covey(master, "cluster show web -o json");
-            return Json.readTree(Json.utf8(shown)).path("elastic");
+            return Machines.answer(master, "/v1/clusters")
+                    .path("items")
+                    .valueStream()
+                    .filter(cluster -> cluster.path("name").asString("").equals("web"))
+                    .map(cluster -> "/v1/clusters/web/" + cluster.path("id").asString())
+                    .map(path -> Machines.answer(master, path).path("elastic"))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         private void load() {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** A VPN whose workers are instances: they join by themselves, serve users, and leave. */
 @Tag("acceptance")
+@Tag("long")
 final class ElasticVpnTest {
 
     private static final String SITE = "10.77.0.20:443";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * Everything begins forty days ago; certificates last for one.
  */
 @Tag("acceptance")
+@Tag("long")
 final class ExpiredCertificatesTest {
 
     private static final Duration SOON = Duration.ofMinutes(4);

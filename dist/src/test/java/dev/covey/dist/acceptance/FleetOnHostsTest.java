@@ -13,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** One console over several clusters, none of which needs it. */
 @Tag("acceptance")
+@Tag("long")
 final class FleetOnHostsTest {
 
     private static final Duration SOON = Duration.ofMinutes(1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Running;
-import dev.covey.model.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Three masters on two networks lose one of them, again and again; nobody is to notice. */
 @Tag("acceptance")
+@Tag("long")
 final class LinksTest {
 
     /** A busy machine may elect by itself, but not each time. */
@@ -76,14 +76,26 @@ final class LinksTest {
          * Of how many other nodes it is true that a link of the first master does this for them.
          */
         private long of(int link, String what) {
-            JsonNode all = Json.readTree(Json.utf8(machines.covey(one, "links -o json")));
-            return all.path("items")
+            String address = address(link);
+            return Machines.asked(one, "metrics")
+                    .path("items")
                     .valueStream()
-                    .filter(item -> item.path("node").asString().equals("one"))
-                    .filter(item -> item.path("number").asInt() == link)
-                    .flatMap(item -> item.path("seenBy").valueStream())
-                    .filter(seen -> seen.path(what).asBoolean())
+                    .flatMap(watching -> watching.path("links").valueStream())
+                    .filter(seen -> seen.path("address").asString("").equals(address))
+                    .filter(seen -> seen.path(what).asBoolean(false))
                     .count();
+        }
+
+        private String address(int link) {
+            return Machines.asked(one, "nodes")
+                    .path("items")
+                    .valueStream()
+                    .filter(node -> node.path("name").asString("").equals("one"))
+                    .flatMap(node -> node.path("links").valueStream())
+                    .filter(each -> each.path("number").asInt(0) == link)
+                    .map(each -> each.path("address").asString(""))
+                    .findFirst()
+                    .orElse("");
         }
 
         private long sessions() {

@@ -2,15 +2,14 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.cli.client.ExitCode;
 import dev.covey.dist.bundle.Bundle;
 import dev.covey.dist.lab.App;
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Lab;
 import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.Shell;
 import dev.covey.dist.lab.Wall;
-import dev.covey.model.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +29,6 @@ final class Machines {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final int TAIL = 6000;
-    private static final String LOCAL = "/var/lib/covey/run/local.json";
 
     private final Path app = App.home();
     private final String java = System.getProperty("java.home");
@@ -83,7 +82,7 @@ final class Machines {
         }
     }
 
-    private static Optional<String> onPath(String name) {
+    static Optional<String> onPath(String name) {
         return List.of(System.getenv("PATH").split(":")).stream()
                 .map(dir -> Path.of(dir, name))
                 .filter(Files::isExecutable)
@@ -101,11 +100,19 @@ final class Machines {
      * person would, while it says that nothing was done because no master is active now.
      */
     String covey(Host host, String arguments) {
-        return host.run(
-                BOUND,
-                "for try in {1..20}; do out=$(%s 2>&1); code=$?; [ $code = 6 ] || break; sleep 1;"
-                                .formatted(command(arguments))
-                        + " done; printf '%s\\n' \"$out\"; exit $code");
+        return Awaitility.await("covey " + arguments)
+                .atMost(BOUND)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> run(host, arguments), r -> r.exit() != ExitCode.UNAVAILABLE.number())
+                .orThrow(List.of("covey", arguments));
+    }
+
+    private Shell.Result run(Host host, String arguments) {
+        return InProcessCli.canRun(host, arguments)
+                ? InProcessCli.run(host, BOUND, arguments)
+                : host.result(BOUND, command(arguments));
     }
 
     /** The last line that a command of Covey prints; in a pipe that is the bare value. */
@@ -116,28 +123,22 @@ final class Machines {
 
     /** Runs a command of Covey whatever comes of it; returns both of its streams. */
     String tried(Host host, String arguments) {
-        return host.tried(BOUND, command(arguments));
+        return run(host, arguments).output();
     }
 
     /** The exit code of a command of Covey. */
     int exit(Host host, String arguments) {
-        return host.exitOf(BOUND, command(arguments));
+        return run(host, arguments).exit();
     }
 
-    /**
-     * What the API answers to root on this host about something of the cluster, for who asks until
-     * it is so: a command would take most of a second of a processor each time.
-     */
+    /** What the API answers about something of the cluster, such as {@code nodes}. */
     static JsonNode asked(Host host, String path) {
-        try {
-            byte[] local = Files.readAllBytes(host.written(LOCAL));
-            String ask =
-                    "curl -fsk -m 10 -H 'Authorization: Bearer %s' https://127.0.0.1:8443/v1/clusters/self/%s"
-                            .formatted(Json.readTree(local).path("token").asString(), path);
-            return Json.readTree(Json.utf8(host.run(SHORT, ask)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return answer(host, "/v1/clusters/self/" + path);
+    }
+
+    /** What the API answers to root on this host. */
+    static JsonNode answer(Host host, String path) {
+        return InProcessCli.client(host).get(path).json();
     }
 
     /** Starts a command of Covey that goes on. */
@@ -241,7 +242,8 @@ final class Machines {
                         host,
                         "sshd",
                         "/usr/sbin/sshd -D -e -o UsePAM=no -o StrictModes=no -o PermitRootLogin=yes"
-                            + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid");
+                                + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
+                                + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'".formatted(App.flags()));
         return saying("listening", sshd);
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * installation, with Proxmox VE every node votes for ever.
  */
 @Tag("acceptance")
+@Tag("long")
 final class MasterRolesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);

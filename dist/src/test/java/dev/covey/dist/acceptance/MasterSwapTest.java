@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  * come by mail to one of them.
  */
 @Tag("acceptance")
+@Tag("long")
 final class MasterSwapTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -39,7 +40,6 @@ final class MasterSwapTest {
     }
 
     @Test
-    @Tag("long")
     void aSwapSurvivesTheCrashOfEitherMachineInEachStage() {
         play(swaps -> swaps.crashes(true));
     }

@@ -28,7 +28,7 @@ final class OneMachineTest {
     void machine() {
         lab = Lab.open();
         host = lab.host("one", 1);
-        host.run("cp -aL %s /opt/own && chmod -R go+rX /opt/own".formatted(App.home()));
+        host.run("cp -a %s /opt/own && chmod -R go+rX /opt/own".formatted(App.home()));
         String xray = Machines.program("xray", "COVEY_XRAY");
         covey =
                 "env JAVA_HOME=%s COVEY_XRAY=%s /opt/own/bin/covey "
@@ -43,7 +43,8 @@ final class OneMachineTest {
     @Test
     void whatStandsInTheWayIsSaidAndNothingIsLeft() {
         refused(
-                "openssl s_server -accept 8443 -nocert >/dev/null 2>&1 </dev/null & sleep 1;",
+                "openssl s_server -accept 8443 -nocert >/dev/null 2>&1 </dev/null & until ss -Hltn"
+                        + " | grep -q :8443; do sleep 0.05; done;",
                 "",
                 4,
                 "Expected port 8443 (console and API) to be free, but it is in use");
@@ -116,6 +117,7 @@ final class OneMachineTest {
         host.run("kill -9 " + process);
         Awaitility.await("it runs again")
                 .atMost(SOON)
+                .pollInterval(Duration.ofSeconds(2))
                 .until(() -> host.exitOf(SOON, covey + "status") == 0);
 
         String again = host.run("cat " + DATA + "/lock");
@@ -195,7 +197,7 @@ final class OneMachineTest {
                                 .formatted(System.getProperty("java.home"))
                         + " -storetype PKCS12 -keystore apps.p12 -storepass changeit -file ca.pem");
         String apps =
-                "COVEY_JAVA_OPTS='-Djavax.net.ssl.trustStore=/root/t/apps.p12"
+                "COVEY_JAVA_OPTS+=' -Djavax.net.ssl.trustStore=/root/t/apps.p12"
                         + " -Djavax.net.ssl.trustStorePassword=changeit' ";
 
         String said =

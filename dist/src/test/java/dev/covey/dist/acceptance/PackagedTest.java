@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The tarball and the .deb of {@code ./dev package}, on a machine without Java. */
 @Tag("acceptance")
+@Tag("long")
 final class PackagedTest {
 
     private static final Duration SOON = Duration.ofMinutes(4);

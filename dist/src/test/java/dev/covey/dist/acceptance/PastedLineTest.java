@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** "Add a server" is one pasted line on a machine that has neither Java nor this checkout. */
 @Tag("acceptance")
+@Tag("long")
 final class PastedLineTest {
 
     private static final Duration SOON = Duration.ofMinutes(4);

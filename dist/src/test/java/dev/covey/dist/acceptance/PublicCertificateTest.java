@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Masters, and load balancers, show everybody what an ACME service issued for their names. */
 @Tag("acceptance")
+@Tag("long")
 final class PublicCertificateTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);

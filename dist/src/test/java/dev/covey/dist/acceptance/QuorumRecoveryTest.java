@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
  * come back.
  */
 @Tag("acceptance")
+@Tag("long")
 final class QuorumRecoveryTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

@@ -4,7 +4,6 @@ import static dev.covey.dist.acceptance.Cluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +15,7 @@ import tools.jackson.databind.JsonNode;
  * hand with Proxmox VE, and a new member with etcd.
  */
 @Tag("acceptance")
+@Tag("shared")
 final class ReaddressTest {
 
     private static final String NEW = "10.77.0.33";
@@ -24,20 +24,13 @@ final class ReaddressTest {
 
     @Test
     void aMasterGoesOnUnderAnotherAddressWithoutARestart() {
-        Machines.play(
-                machines -> {
-                    tell(machines);
-                });
+        SharedCluster.consume(ReaddressTest::tell);
     }
 
-    private static void tell(Machines machines) {
-        Host one = machines.host("one", 1);
-        Machines.ready(one, machines.start(one, "first", "create lab --no-worker"));
-        Host two = machines.host("two", 2);
-        Running second = join(machines, one, two);
-        Host three = machines.host("three", 3);
-        Running third = join(machines, one, three);
-        until("three vote", () -> quorum(machines, one).at("/quorum/reached").asInt() == 3);
+    private static void tell(SharedCluster cluster) {
+        Machines machines = cluster.machines;
+        Host one = cluster.one;
+        Host three = cluster.three;
         machines.covey(one, "quorum show");
 
         machines.covey(one, "node readdress three --link0 " + NEW);
@@ -46,10 +39,10 @@ final class ReaddressTest {
         until("it follows there", () -> follows(quorum(machines, one), "three"));
 
         // Its vote is needed from now on: it is reached, or nothing is written.
-        second.signal("KILL");
+        cluster.process(cluster.two).signal("KILL");
         until("it votes there", () -> machines.exit(one, "route create after") == 0);
         assertThat(machines.covey(three, "route list")).contains("after");
-        assertThat(third.alive()).isTrue();
+        assertThat(cluster.process(three).alive()).isTrue();
         until(
                 "its console's certificate names the address",
                 () ->
@@ -76,12 +69,5 @@ final class ReaddressTest {
 
     private static JsonNode quorum(Machines machines, Host host) {
         return Json.readTree(Json.utf8(machines.covey(host, "quorum show -o json")));
-    }
-
-    private static Running join(Machines machines, Host one, Host host) {
-        String string = machines.value(one, "join-info --role master");
-        return Machines.ready(
-                host,
-                machines.start(host, "join", "join --node-name " + host.name() + " " + string));
     }
 }

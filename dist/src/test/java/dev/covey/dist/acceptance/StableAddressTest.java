@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * one is frozen: whoever came by any of them goes on, also a worker that has no other way.
  */
 @Tag("acceptance")
+@Tag("long")
 final class StableAddressTest {
 
     private static final String VIRTUAL_IP = "10.77.0.50";

@@ -13,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A copy of the cluster elsewhere follows, takes the place of all masters, and gives it back. */
 @Tag("acceptance")
+@Tag("long")
 final class StandbyTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

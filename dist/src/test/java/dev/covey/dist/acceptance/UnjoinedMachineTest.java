@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A machine without a cluster is given its join string on its page, as worker and as master. */
 @Tag("acceptance")
+@Tag("long")
 final class UnjoinedMachineTest {
 
     private static final Duration SOON = Duration.ofMinutes(2);

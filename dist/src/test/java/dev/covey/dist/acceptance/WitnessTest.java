@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * away: with Proxmox VE's QDevice it would go on without what was written meanwhile.
  */
 @Tag("acceptance")
+@Tag("long")
 final class WitnessTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

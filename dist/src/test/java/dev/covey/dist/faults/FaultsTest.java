@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * printed gives the same faults in the same order again: {@code -Dcovey.seed=N}.
  */
 @Tag("acceptance")
+@Tag("long")
 final class FaultsTest {
 
     private static final Duration BOUND = Duration.ofMinutes(1);
@@ -92,7 +93,6 @@ final class FaultsTest {
 
     /** A thousand in all; each history is judged by itself. */
     @RepeatedTest(4)
-    @Tag("long")
     void thereIsNoMomentAtWhichAKillLosesAnything() throws IOException {
         killAtRandomMoments(MANY_KILLS);
     }

@@ -6,6 +6,7 @@ import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.Endpoint;
 import dev.covey.model.Link;
 import dev.covey.model.Ports;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("acceptance")
 final class LostAnswerTest {
 
-    private static final int OTHER_PORTS = 31_000;
+    private static final int OTHER_PORTS = FreePorts.block();
 
     @TempDir Path directory;
 

@@ -3,6 +3,7 @@ package dev.covey.dist.hostile;
 import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.Link;
 import dev.covey.model.Ports;
 import dev.covey.pki.identity.Credentials;
@@ -28,7 +29,7 @@ import javax.net.ssl.SSLContext;
  */
 record Member(Credentials shown, Authorities authorities) {
 
-    private static final int OTHER_PORTS = 31_000;
+    private static final int OTHER_PORTS = FreePorts.block();
 
     /** Joins as a worker of which nothing runs. */
     static Member joined(Path directory, String joinString) {

@@ -1,11 +1,10 @@
 package dev.covey.dist.hostile;
 
 import dev.covey.dist.lab.App;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import org.awaitility.Awaitility;
 final class Node implements AutoCloseable {
 
     private static final Duration BOUND = Duration.ofMinutes(3);
-    private static final int PORTS = 10;
 
     private final Path app = App.home();
     private final Path directory;
@@ -32,7 +30,7 @@ final class Node implements AutoCloseable {
     Node(Path directory) throws IOException {
         this.directory = directory.resolve("data");
         this.log = directory.resolve("node.log");
-        this.base = freeBase();
+        this.base = FreePorts.block();
         this.process =
                 start(
                         log,
@@ -54,26 +52,6 @@ final class Node implements AutoCloseable {
             throw new IllegalStateException(log());
         }
         return false;
-    }
-
-    private static int freeBase() throws IOException {
-        for (int base = 21_000; base < 30_000; base += PORTS) {
-            if (free(base)) {
-                return base;
-            }
-        }
-        throw new IOException("no free ports");
-    }
-
-    private static boolean free(int base) {
-        for (int port = base; port < base + PORTS; port++) {
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                assert socket.isBound();
-            } catch (IOException e) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private Process start(Path output, String... arguments) throws IOException {

@@ -28,11 +28,13 @@ public final class App {
     }
 
     /**
-     * Java's flags for nodes that live for a minute: what its second compiler does pays off later,
-     * and would be half of what they do.
+     * JVM options for nodes that live for a minute on a busy machine. They leave out the work that
+     * pays off later, and pass on the election time-outs that this JVM was given.
      */
     public static String flags() {
-        return "-XX:TieredStopAtLevel=1";
+        return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining -Dcovey.timing="
+                + System.getProperty("covey.timing", "lan");
     }
 
     /** The variables that it is started with, for a shell. */
@@ -73,10 +75,15 @@ public final class App {
     private static void warm(Path home) {
         File cache = home.resolve("cache/server.aot").toFile();
         if (cache.lastModified() < newest(home.resolve("lib").toFile())) {
-            // Tests run in the folder of their module, benchmarks in that of the project.
+            // The launcher takes a joining node for a worker, but here most of them are masters.
             String script =
-                    "cd tools 2>/dev/null || cd ../tools; %1$s/bin/java Lift.java %2$s/lib/picocli-*.jar %2$s/lib/bc*-jdk18on-*.jar && JAVA_HOME=%1$s %2$s/bin/covey-warm || true"
-                            .formatted(System.getProperty("java.home"), home);
+                    """
+                    export %s && cd '%s' && rm -f cache/*.aot &&
+                    $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
+                        lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
+                    bin/covey-warm server && ln -s server.aot cache/worker.aot
+                    """
+                            .formatted(environment(), home, System.getProperty("covey.root"));
             List<String> command = List.of("sh", "-c", script);
             Shell.run(BOUND, command).orThrow(command);
         }

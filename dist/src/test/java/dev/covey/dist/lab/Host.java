@@ -56,6 +56,11 @@ public final class Host {
         return lab.resolve(name).resolve("upper").resolve(path.substring(1));
     }
 
+    /** Where the test finds a path as the running host sees it, sockets included. */
+    public Path path(String path) {
+        return Path.of("/proc/" + init + "/root" + path);
+    }
+
     /** Starts the host, with what its boot starts; its files are as they were. */
     public void boot() {
         cable.build();
@@ -124,14 +129,19 @@ public final class Host {
         return run(Duration.ofSeconds(30), command);
     }
 
+    /** Runs a shell command and returns how it ended. */
+    public Shell.Result result(Duration bound, String command) {
+        return Shell.run(bound, entering(command));
+    }
+
     /** Runs a shell command and returns its exit code. */
     public int exitOf(Duration bound, String command) {
-        return Shell.run(bound, entering(command)).exit();
+        return result(bound, command).exit();
     }
 
     /** Runs a shell command and returns its output whether it succeeded or not. */
     public String tried(Duration bound, String command) {
-        return Shell.run(bound, entering(command)).output();
+        return result(bound, command).output();
     }
 
     /** Starts a shell command that goes on; its output goes to a file that is returned. */
@@ -179,6 +189,8 @@ public final class Host {
                 "-n",
                 "-r",
                 "-w",
+                "/usr/bin/env",
+                "COVEY_JAVA_OPTS=" + App.flags(),
                 "/bin/bash",
                 "-c",
                 command);

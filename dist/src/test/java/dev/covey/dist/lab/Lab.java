@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class Lab implements AutoCloseable {
 
     private static final String PREFIX = "cvy";
+    private static final AtomicInteger OPENED = new AtomicInteger();
 
     private final String id;
     private final Path directory;
@@ -34,7 +36,7 @@ public final class Lab implements AutoCloseable {
         try {
             long pid = ProcessHandle.current().pid();
             Path directory = Files.createTempDirectory("covey-lab-" + pid + "-");
-            Lab lab = new Lab(PREFIX + Long.toString(System.nanoTime() % 46_656, 36), directory);
+            Lab lab = new Lab(PREFIX + pid + "." + OPENED.incrementAndGet(), directory);
             Runtime.getRuntime().addShutdownHook(lab.hook);
             lab.build();
             return lab;

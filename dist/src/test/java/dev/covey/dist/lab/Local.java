@@ -23,7 +23,7 @@ public final class Local implements AutoCloseable {
 
     /** Starts a node and waits until it is ready. */
     public void start(String arguments) {
-        int base = Ports.free() / 10 * 10;
+        int base = FreePorts.block();
         String options =
                 " --port-base %d --listen 127.0.0.1 --link0 127.0.0.1 --public-address 127.0.0.1"
                         .formatted(base);

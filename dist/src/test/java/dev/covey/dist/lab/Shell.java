@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs short commands to their end. */
-final class Shell {
+public final class Shell {
 
     /**
      * How a command ended.
      *
      * @param output of both streams
      */
-    record Result(int exit, String output) {
+    public record Result(int exit, String output) {
 
         /** The output of a command that must have succeeded. */
-        String orThrow(List<String> command) {
+        public String orThrow(List<String> command) {
             if (exit != 0) {
                 throw new IllegalStateException(
                         "exit " + exit + " from " + String.join(" ", command) + "\n" + output);

@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Kubernetes takes the store for etcd, and outlives the store's leader with it. */
 @Tag("acceptance")
+@Tag("long")
 final class KubeApiserverTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever clients do, a member's memory is bounded and the others are served. */
 @Tag("acceptance")
+@Tag("long")
 final class SiegeTest {
 
     private static final int HEAP_MEGABYTES = 192;

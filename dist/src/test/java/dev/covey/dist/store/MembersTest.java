@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members are added, given a vote, replaced and removed with etcdctl, as with etcd. */
+@Tag("long")
 class MembersTest {
 
     private static final Pattern ADDED =

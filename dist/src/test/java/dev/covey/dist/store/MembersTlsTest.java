@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only who holds a certificate that the members believe comes in, and only as who it names. */
+@Tag("long")
 class MembersTlsTest {
 
     @TempDir Path directory;

@@ -3,7 +3,7 @@ package dev.covey.dist.store;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.dist.lab.Ports;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.Problem;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
@@ -41,8 +41,8 @@ final class StoreLab implements AutoCloseable {
     StoreLab(Path directory, int members) {
         assumeTrue(Files.isExecutable(ETCDCTL), "etcdctl is not installed");
         this.directory = directory;
-        clientPorts = Ports.free(members);
-        peerPorts = Ports.free(members);
+        clientPorts = FreePorts.free(members);
+        peerPorts = FreePorts.free(members);
     }
 
     String name(int member) {

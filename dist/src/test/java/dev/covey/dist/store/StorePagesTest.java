@@ -3,7 +3,7 @@ package dev.covey.dist.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.dist.lab.Ports;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ class StorePagesTest {
 
     @Test
     void withTlsTheyAreForHoldersOfACertificateOnly() throws Exception {
-        int more = Ports.free();
+        int more = FreePorts.free();
         Papers papers = new Papers(directory.resolve("papers"));
         try (StoreLab lab = new StoreLab(directory, 1)) {
             List<String> flags = new ArrayList<>();

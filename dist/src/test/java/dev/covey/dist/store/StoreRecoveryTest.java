@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** One disk is left of a cluster, or one disk is damaged. */
+@Tag("long")
 class StoreRecoveryTest {
 
     private static final long LEAP = 1L << 40;

@@ -3,7 +3,7 @@ package dev.covey.dist.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.dist.lab.Ports;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
@@ -108,7 +108,7 @@ class StoreTest {
 
     @Test
     void aMemberSaysByHttpHowItIs() throws Exception {
-        int port = Ports.free();
+        int port = FreePorts.free();
         String url = "http://127.0.0.1:" + port;
         try (StoreLab lab = new StoreLab(directory, 1);
                 HttpClient client = HttpClient.newHttpClient()) {

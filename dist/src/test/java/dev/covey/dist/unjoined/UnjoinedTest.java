@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.Endpoint;
 import dev.covey.model.Link;
 import dev.covey.model.Ports;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Strangers, and people who err, at the page of a machine that belongs to no cluster. */
 class UnjoinedTest {
 
-    private static final int PORT_BASE = 28440;
+    private static final int PORT_BASE = FreePorts.block();
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @TempDir Path temp;

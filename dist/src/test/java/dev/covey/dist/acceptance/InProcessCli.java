@@ -1,0 +1,71 @@
+package dev.covey.dist.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import dev.covey.cli.Cli;
+import dev.covey.cli.client.Client;
+import dev.covey.cli.client.Contexts;
+import dev.covey.cli.client.Target;
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.Shell;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.regex.Pattern;
+
+/**
+ * Runs the command line in the test's JVM, through the Unix socket of a host's master, at a tenth
+ * of the cost of a process. {@link DocumentedCommandsTest} runs the same commands as processes.
+ */
+final class InProcessCli {
+
+    /** Commands that only call the API, with no file name and nothing for a shell to expand. */
+    private static final Pattern API_ONLY =
+            Pattern.compile(
+                    "(status|nodes?|masters?|links|events|join-info|operation|user|route|inbound"
+                            + "|token|cert|flavor|image|network|cluster|quorum show"
+                            + "|instance(?! exec| logs))( (?!-- )[\\w.:,=-]+)*");
+
+    private InProcessCli() {}
+
+    /** Whether the command does here what it would do as a process on the host. */
+    static boolean canRun(Host host, String arguments) {
+        if (!API_ONLY.matcher(arguments).matches()) {
+            return false;
+        }
+        Path socket = new DataDirectory(data(host)).apiSocket();
+        try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static Shell.Result run(Host host, Duration bound, String arguments) {
+        String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        var line = Cli.commandLine("test", Cli.commands(InstantSource.system()), words);
+        line.setOut(writer).setErr(writer);
+        int exit =
+                assertTimeoutPreemptively(
+                        bound, () -> line.execute(words), () -> arguments + "\n" + output);
+        return new Shell.Result(exit, output.toString());
+    }
+
+    /** An API client with the rights of root on the host. */
+    static Client client(Host host) {
+        Contexts contexts = new Contexts(host.path("/root/.config/covey"));
+        return new Client(Target.find(new Target.Asked(null, null, data(host)), contexts));
+    }
+
+    private static Path data(Host host) {
+        return host.path("/var/lib/covey");
+    }
+}
