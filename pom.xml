@@ -67,14 +67,6 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <docker-java.version>3.7.1</docker-java.version>
     <jmh.version>1.37</jmh.version>
-
-    <!-- Which JUnit tags run: ./dev test narrows these for one layer or widens them with its long flag. -->
-    <covey.groups/>
-    <covey.excludedGroups>acceptance,long,heat,bench</covey.excludedGroups>
-    <covey.test.jvm/>
-    <covey.test.forks>1</covey.test.forks>
-    <covey.test.seconds>3000</covey.test.seconds>
-    <covey.unit.skip>false</covey.unit.skip>
   </properties>
 
   <dependencyManagement>
@@ -127,6 +119,7 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse</artifactId><version>${jfuse.version}</version></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version></dependency>
+      <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
@@ -142,6 +135,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -158,46 +152,20 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
-          <configuration>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <!-- Everything on but: processing (annotations without a processor are normal), serial (nothing here
-                   is ever serialized by Java), classfile and path (what other people's jars say about themselves). -->
-              <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- StringSplitter asks for a library that is not used here. -->
-              <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
-          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <forkCount>${covey.test.forks}</forkCount>
-            <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
-            <!-- A test that hangs ends here, and the report says which one it was. -->
-            <forkedProcessTimeoutInSeconds>${covey.test.seconds}</forkedProcessTimeoutInSeconds>
-            <groups>${covey.groups}</groups>
-            <excludedGroups>${covey.excludedGroups}</excludedGroups>
-            <!-- What Java's second compiler does pays off after minutes, and would be half of all work. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${covey.test.jvm}</argLine>
+            <!-- For ./dev docs and IDEs. ./dev test starts JUnit itself: see tools/test. -->
+            <excludedGroups>acceptance,long,heat</excludedGroups>
+            <argLine>"@${maven.multiModuleProjectDirectory}/tools/test/jvm.options"</argLine>
             <systemPropertyVariables>
               <covey.root>${maven.multiModuleProjectDirectory}</covey.root>
             </systemPropertyVariables>
           </configuration>
-          <executions>
-            <execution><id>default-test</id><configuration><skip>${covey.unit.skip}</skip></configuration></execution>
-          </executions>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.10.0</version></plugin>
@@ -226,6 +194,7 @@
           <version>0.6.1</version>
           <configuration>
             <protocArtifact>com.google.protobuf:protoc:${protoc.version}:exe:${os.detected.classifier}</protocArtifact>
+            <checkStaleness>true</checkStaleness>
             <pluginId>grpc-java</pluginId>
             <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc-generator.version}:exe:${os.detected.classifier}</pluginArtifact>
             <pluginParameter>@generated=omit</pluginParameter>
@@ -242,7 +211,39 @@
   </build>
 
   <profiles>
-    <!-- The program and nothing else, for ./covey: no gates, no tests. What lands has passed both. -->
+    <!-- The compiler's checks. They take three times as long as compiling, so they have an output folder
+         of their own and run beside the tests. -->
+    <profile>
+      <id>gates</id>
+      <build>
+        <directory>${project.basedir}/target/gates</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <!-- Everything on but: processing (annotations without a processor are normal), serial (nothing here
+                     is ever serialized by Java), classfile and path (what other people's jars say about themselves). -->
+                <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- StringSplitter asks for a library that is not used here. -->
+                <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/gates/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The program without its tests, for ./covey. -->
     <profile>
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
@@ -253,11 +254,6 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
-                <proc>none</proc>
-              </configuration>
               <executions>
                 <execution><id>default-testCompile</id><configuration><skip>true</skip></configuration></execution>
               </executions>

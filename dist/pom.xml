@@ -7,13 +7,6 @@
   <artifactId>covey-dist</artifactId>
   <description>The program: wiring, configuration and packaging.</description>
 
-  <properties>
-    <!-- They mostly wait: for time-outs, disks and other processes. -->
-    <covey.test.forks>2</covey.test.forks>
-    <covey.acceptance.skip>true</covey.acceptance.skip>
-    <covey.acceptance.excludedGroups>long,heat,bench</covey.acceptance.excludedGroups>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId></dependency>
@@ -41,26 +34,6 @@
       <resource><directory>../console/dist</directory><targetPath>console</targetPath></resource>
     </resources>
     <plugins>
-      <!-- The program as it is installed, run as people run it; ./dev test turns this on. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>acceptance</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <skip>${covey.acceptance.skip}</skip>
-              <groups>acceptance</groups>
-              <excludedGroups>${covey.acceptance.excludedGroups}</excludedGroups>
-              <systemPropertyVariables>
-                <covey.app>${project.build.directory}/app</covey.app>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- target/app is the program's home, as an installed machine has it in /opt/covey. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -7,11 +7,6 @@
   <artifactId>covey-raft</artifactId>
   <description>The replicated store.</description>
 
-  <properties>
-    <!-- They mostly wait: for time-outs, disks and other processes. -->
-    <covey.test.forks>3</covey.test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId></dependency>

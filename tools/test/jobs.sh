@@ -1,0 +1,72 @@
+# shellcheck shell=bash
+# Runs jobs side by side. A job is one command with a time limit, named LAYER/NAME. It leaves its
+# log, its JUnit reports and its result ("STATUS SECONDS") in build/test/LAYER/NAME. Expects $root.
+
+results=$root/build/test
+job_limit_seconds=1200
+
+# in_background COMMAND...: runs a function beside this shell. TERM stops it and all that it runs.
+in_background() {
+    (
+        trap stop_jobs TERM
+        "$@"
+    ) &
+}
+
+stop_jobs() {
+    trap '' INT TERM
+    # shellcheck disable=SC2046
+    kill $(jobs -p) 2>/dev/null
+    wait
+    exit 130
+}
+
+# await_slot COUNT: waits until this shell has fewer than COUNT commands in the background.
+await_slot() {
+    while [ "$(jobs -rp | wc -l)" -ge "$1" ]; do wait -n; done
+}
+
+# run_job JOB FOLDER COMMAND...: runs the command in a folder of the checkout; returns its status.
+run_job() {
+    local job=$1 folder=$2 out=$results/$1 began=$SECONDS status verdict=ok
+    shift 2
+    mkdir -p "$out"
+    # timeout gives the command a process group, and passes signals on to all of that group.
+    env -C "$root/$folder" timeout -v -k 30 "$job_limit_seconds" "$@" >"$out/log" 2>&1 </dev/null &
+    wait $!
+    status=$?
+    echo "$status $((SECONDS - began))" >"$out/result"
+    if [ $status != 0 ]; then
+        verdict=FAIL
+        tail -n 200 "$out/log" | cut -c1-400
+    fi
+    printf '%-4s %4d s  %s\n' $verdict $((SECONDS - began)) "$job"
+    return $status
+}
+
+# run_tests JOB FOLDER COMMAND...: a job that writes JUnit reports. CI runs a job with failed tests
+# once more, so that nobody's work waits for somebody else's bug; the summary calls them flaky.
+run_tests() {
+    local out=$results/$1 failures
+    if run_job "$@"; then
+        [ -n "$(read_reports "$out")" ] || fail_job "$1" "$1 ran no test."
+        return
+    fi
+    failures=$(read_reports "$out" | sed -n 's/^failed\t/flaky: /p')
+    [ "${CI:-}" = true ] && [ -n "$failures" ] || return 1
+    mv "$out/log" "$out/first.log" && rm "$out"/*.xml
+    run_job "$@" && echo "$failures" >"$out/flaky"
+}
+
+# read_reports FOLDER: what the JUnit reports below the folder say, as reports.awk prints it.
+read_reports() {
+    find "$1" -name '*.xml' -print0 | LC_ALL=C sort -z |
+        xargs -0 -r awk -f "${BASH_SOURCE[0]%/*}/reports.awk"
+}
+
+# fail_job JOB REASON: records the failure of something that could not run as a job.
+fail_job() {
+    mkdir -p "$results/$1"
+    echo "$2" | tee -a "$results/$1/log"
+    echo 1 0 >"$results/$1/result"
+}

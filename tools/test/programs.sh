@@ -1,0 +1,100 @@
+# shellcheck shell=bash
+# Installs the programs that tests drive. Expects $classes, the tests that are to run, and the
+# functions of lib.sh and xray.sh.
+
+# What tests use of a machine; they skip, with a reason, what is not there.
+test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
+    etcd-server etcd-client wireguard-tools wireguard-go fuse3 shellcheck faketime bind9
+    haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
+
+install_test_packages() {
+    local package missing=() packages=("${test_packages[@]}")
+    have dpkg-query || { say "not Debian or Ubuntu: tests use what is installed" && return 0; }
+    # Large, and only needed to see that instances run with it as they do with Podman.
+    [[ $classes != *.DockerTest* ]] || have dockerd || packages+=(docker.io)
+    # The headless shell needs half the processor time, but not every distribution has it.
+    has_package chromium-headless-shell || { is_root && apt_install chromium-headless-shell; } ||
+        packages+=(chromium)
+    # It would take the place of another mail server, which somebody may need.
+    [ -e /usr/sbin/sendmail ] || packages+=(opensmtpd)
+    for package in "${packages[@]}"; do
+        has_package "$package" || missing+=("$package")
+    done
+    [ ${#missing[@]} = 0 ] && return 0
+    if is_root; then
+        say "installing what the tests use: ${missing[*]}"
+        apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed." \
+            "Tests that need them are skipped."
+    else
+        say "Tests that need a missing package are skipped. Install: ${missing[*]}"
+    fi
+}
+
+# go_program NAME VERSION PACKAGE [TAGS]: a program that tests use, built once.
+go_program() {
+    local home
+    home=$(cache_dir)/$1-$2
+    [ -x "$home/$1" ] || {
+        have go || return 1
+        say "getting $1 $2 (Go module proxy; builds for a minute)"
+        GOBIN=$home CGO_ENABLED=0 GOFLAGS=-buildvcs=false timeout 1200 go install -trimpath \
+            -ldflags='-s -w -buildid=' -tags "${4:-}" "$3@$2" >/dev/null 2>&1 </dev/null
+    }
+    [ -x "$home/$1" ] && echo "$home/$1"
+}
+
+# A client that shares no code with the core: what it can use, users' apps can.
+find_sing_box() {
+    go_program sing-box "$sing_box_version" github.com/sagernet/sing-box/cmd/sing-box \
+        "$sing_box_tags"
+}
+
+# A server for the client that stores backups in buckets.
+find_s3_server() {
+    go_program gofakes3 "$gofakes3_version" github.com/johannesboyne/gofakes3/cmd/gofakes3
+}
+
+# An ACME service. Clients that know it trust the certificate that lies beside its source.
+find_pebble() {
+    local program source=github.com/letsencrypt/pebble/v2
+    program=$(go_program pebble "$pebble_version" "$source/cmd/pebble") || return
+    [ -d "${program%/*}/certs" ] ||
+        cp -r "$(go env GOMODCACHE)/$source@$pebble_version/test/certs/localhost" \
+            "${program%/*}/certs"
+    echo "$program"
+}
+
+# Kubernetes' API server, in front of the store; it takes six minutes of a processor to build, so
+# only --long gets it.
+find_kube_apiserver() {
+    local home
+    home=$(cache_dir)/kube-apiserver-$kubernetes_version
+    [ -x "$home/kube-apiserver" ] || {
+        have go || return 1
+        say "getting kube-apiserver $kubernetes_version (Go module proxy; builds for minutes)"
+        build_kube_apiserver "$home" >/dev/null 2>&1 </dev/null
+    }
+    "$home/kube-apiserver" --version >/dev/null 2>&1 && echo "$home/kube-apiserver"
+}
+
+# A module cannot require Kubernetes without saying where its staging modules are.
+build_kube_apiserver() (
+    local made module=k8s.io/kubernetes@v$kubernetes_version
+    export GOFLAGS='-mod=mod -buildvcs=false'
+    made=$(mktemp -d) && trap 'rm -rf "$made"' EXIT && cd "$made" &&
+        go mod init covey.test/kube && go mod download "$module" || return
+    sed -n "s|^\t\(k8s\.io/[a-z-]*\) v0\.0\.0\$|replace \1 => \1 v0.${kubernetes_version#1.}|p" \
+        "$(go env GOMODCACHE)/$module/go.mod" | sort -u >>go.mod
+    echo "require k8s.io/kubernetes v$kubernetes_version" >>go.mod
+    mkdir -p "$1" && CGO_ENABLED=0 timeout 3000 go build -trimpath -ldflags='-s -w -buildid=' \
+        -o "$1/kube-apiserver.new" k8s.io/kubernetes/cmd/kube-apiserver &&
+        mv "$1/kube-apiserver.new" "$1/kube-apiserver"
+)
+
+# Builds the Go programs that are not in the cache, and tells the tests where all of them are.
+export_go_programs() {
+    COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
+    COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
+    [[ $classes != *.KubeApiserverTest* ]] || COVEY_KUBE_APISERVER=$(find_kube_apiserver)
+    export COVEY_XRAY COVEY_SING_BOX COVEY_KUBE_APISERVER COVEY_S3_SERVER COVEY_PEBBLE
+}

@@ -1,0 +1,43 @@
+# Reads reports in JUnit's XML format as JUnit, Vitest and Playwright write them. Prints lines of
+# tab-separated fields: for each test "passed", "failed" or "skipped", then its name and the reason;
+# for each class or file of tests "seconds", the sum of its tests' times, then its name.
+
+function attribute(line, name,    found) {
+    if (!match(line, "[ <]" name "=\"[^\"]*\"")) return ""
+    found = substr(line, RSTART + length(name) + 3, RLENGTH - length(name) - 4)
+    gsub(/&quot;/, "\"", found); gsub(/&lt;/, "<", found); gsub(/&gt;/, ">", found)
+    gsub(/&#(9|10|13);/, " ", found); gsub(/&apos;/, "'", found); gsub(/&amp;/, "\\&", found)
+    return found
+}
+
+# Why a test did not pass: the message, or else the first line of the exception.
+function why(line,    found) {
+    found = attribute(line, "message")
+    if (found == "" && match(line, /CDATA\[([^ ]*: )?/)) found = substr(line, RSTART + RLENGTH)
+    sub(/\]\]>.*/, "", found)
+    return substr(found, 1, 300)
+}
+
+function finish() {
+    if (state != "") print state "\t" name (reason == "" ? "" : ": " reason)
+    state = reason = ""
+}
+
+# Output and stack traces may quote anything, reports included.
+in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
+/<!\[CDATA\[/ && !/\]\]>/ { in_text = 1 }
+
+/^ *<testcase / {
+    finish()
+    state = "passed"
+    class = attribute($0, "classname")
+    name = class "." attribute($0, "name")
+    time = attribute($0, "time"); gsub(/,/, "", time)
+    seconds[class] += time
+}
+/^ *<(failure|error)[ \/>]/ { state = "failed"; reason = why($0) }
+/^ *<skipped[ \/>]/ && state == "passed" { state = "skipped"; reason = why($0) }
+END {
+    finish()
+    for (class in seconds) printf "seconds\t%.1f\t%s\n", seconds[class], class
+}

@@ -1,0 +1,160 @@
+# shellcheck shell=bash
+# ./dev test: builds once, then runs the chosen layers side by side; docs/decisions/0022 says why.
+# Expects $root and the functions of build.sh, heat/lab.sh and the other scripts in this folder.
+
+all_layers=(static unit conformance scenarios raft acceptance console)
+
+# Checks the scripts that people start, and all that those source.
+shellcheck_all=(shellcheck -a -x covey dev .ci/run "$root"/dist/src/main/package/bin/*
+    dist/src/main/resources/dev/covey/dist/bundle/install.sh)
+
+is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
+
+# How many acceptance jobs run at once. Each waits most of its time, and needs up to 3 GB of memory.
+acceptance_slots() {
+    awk -v most=$((2 * $(nproc))) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
+        END { print (fit < 1 ? 1 : fit > most ? most : fit) }' /proc/meminfo
+}
+
+# junit_job JOB MODULE CLASS...
+junit_job() {
+    local job=$1 module=$2
+    shift 2
+    run_tests "$job" "$module" "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" -ea \
+        -Dcovey.root="$root" "${properties[@]}" \
+        -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
+            cat "$module/target/test.classpath"
+        )" org.junit.platform.console.ConsoleLauncher execute --disable-banner \
+        --disable-ansi-colors --details=summary --exclude-tag="$excluded_tags" \
+        --reports-dir="$results/$job" "${@/#/--select-class=}"
+}
+
+# run_queue SLOTS JOBS: runs jobs as as_jobs prints them, in order, so many at a time.
+run_queue() {
+    local job
+    while read -r -a job; do
+        [ ${#job[@]} != 0 ] || continue
+        await_slot "$1"
+        in_background junit_job "${job[@]}"
+    done <<<"$2"
+    wait
+}
+
+build_page() {
+    local node
+    node=$(find_node || get_node) || { fail_job build/console "Node.js is missing." && return 1; }
+    export PATH="$node:$PATH"
+    run_job build/console console bash -c "$(declare -f npm_install); npm_install && npm run build"
+}
+
+# console_tests NAME SCRIPT: runs a script of package.json that writes target/NAME.xml.
+console_tests() {
+    # shellcheck disable=SC2016
+    run_tests "console/$1" console bash -c \
+        'rm -f "$2"; npm run -s "$1"; status=$?; mv "$2" "$3" && exit $status' \
+        - "$2" "target/$1.xml" "$results/console/$1"
+}
+
+run_console() {
+    local script
+    for script in typecheck lint size; do run_job "console/$script" console npm run -s $script; done
+    console_tests unit test
+    if [ -n "${CHROMIUM:-}" ] || have chromium-headless-shell || have chromium; then
+        E2E_PORT=$(node -e 'const s = require("net").createServer().listen(0, "127.0.0.1", () => {
+            console.log(s.address().port); s.close(); })') console_tests e2e e2e
+    else
+        say "Tests of the console in a browser are skipped. Install: chromium"
+    fi
+}
+
+# These have no time-outs of their own, so they can take the processor time that tests leave.
+run_checks() {
+    run_job static/shellcheck . "${shellcheck_all[@]}"
+    run_job static/compiler . nice -n 19 "$maven" -B -ntp -Pgates test-compile
+    run_job static/format . nice -n 19 "$maven" -B -ntp -q spotless:check
+}
+
+run_java() {
+    local affected queue
+    run_job build/java . "$maven" -B -ntp -T1C -DskipTests package dependency:build-classpath \
+        -Dmdep.outputFile=target/test.classpath || return
+    if [ ${#changed[@]} != 0 ]; then
+        affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
+            fail_job build/affected "Expected to find the affected tests, but that failed."
+        mapfile -t -O ${#chosen[@]} chosen <<<"$affected"
+    fi
+    queue=$(test_classes "$excluded_tags" | only "${chosen[@]}" | as_jobs |
+        slowest_first "$(cache_dir)/test-results")
+    # The other layers compute all the time, so they fill the gaps that acceptance tests leave.
+    in_background run_queue $((($(nproc) + 1) / 2)) "$(grep -v '^acceptance/' <<<"$queue")"
+    in_background run_queue "${COVEY_TEST_SLOTS:-$(acceptance_slots)}" \
+        "$(grep '^acceptance/' <<<"$queue")"
+    ! is_chosen static || in_background run_checks
+    wait
+}
+
+run_layers() {
+    # The program serves the console, so acceptance tests need its build, too.
+    if is_chosen console || [ ${#changed[@]} != 0 ] || grep -q '^acceptance/' <<<"$classes"; then
+        build_page && is_chosen console && in_background run_console
+    fi
+    [ -z "$classes" ] || in_background run_java
+    wait
+}
+
+# Runs Heat until this shell ends. Where it cannot be installed its tests are left out; that it does
+# not start is a failure.
+need_heat() {
+    trap stop_heat EXIT
+    install_heat_packages || return 1
+    start_heat || { fail_job build/heat "Heat did not start: see build/heat/run." && return 1; }
+}
+
+# Sets $long, $heat, $since, $properties and $chosen, the names of layers and classes.
+parse_test_arguments() {
+    local word
+    for word; do
+        case "$word" in
+            --long) long=yes properties=(-Dcovey.timing=lan "${properties[@]}") ;;
+            --heat) heat=yes ;;
+            --changed) since=origin/main ;;
+            --changed=?*) since=${word#*=} ;;
+            -D?*) properties+=("$word") ;;
+            -*) die "Expected --long, --heat, --changed or -Dname=value, but found $word." ;;
+            *) chosen+=("$word") ;;
+        esac
+    done
+    [ $long = yes ] || excluded_tags+='|long'
+    [ $heat = yes ] || excluded_tags+='|heat'
+    for word in "${chosen[@]}"; do
+        [ "$word" != console ] || continue
+        [ -z "$(test_classes "$excluded_tags" | only "$word")" ] || continue
+        [ -z "$(test_classes bench | only "$word")" ] || die "$word needs --long or --heat."
+        die "Expected a test class or a layer (${all_layers[*]}), but found $word."
+    done
+}
+
+# dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
+dev_test() {
+    local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
+    local files classes
+    parse_test_arguments "$@"
+    if [ -n "$since" ]; then
+        files=$(changed_files "$since") || exit 1
+        [ -z "$files" ] || mapfile -t changed <<<"$files"
+        mapfile -t -O ${#chosen[@]} chosen < <(affected_by_path "${changed[@]}" | sort -u)
+    fi
+    [ ${#chosen[@]} != 0 ] || chosen=("${all_layers[@]}")
+    classes=$(test_classes "$excluded_tags" | only "${chosen[@]}")
+    # A thousand kills alone take most of an hour.
+    [ $long = no ] || job_limit_seconds=14400 slow_seconds=14400
+    rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
+    install_test_packages
+    [ -z "$classes" ] || { need_java && export_go_programs; }
+    [ $heat = no ] || need_heat || excluded_tags+='|heat'
+    trap stop_jobs INT TERM HUP
+    in_background run_layers
+    wait $!
+    [ $# != 0 ] || job_results >"$(cache_dir)/test-results"
+    summary $SECONDS
+}

@@ -1,0 +1,80 @@
+# shellcheck shell=bash
+# Decides which Java test classes run, in which jobs and in which order. Runs in the checkout.
+
+# test_classes EXCLUDED_TAGS: prints "LAYER/JOB MODULE CLASS" for each test class that does not
+# carry one of the tags, which are given as "long|heat". An acceptance class is a job of its own,
+# unless it uses the shared cluster; in other layers the classes of a module share one JVM.
+test_classes() {
+    find [a-z]*/src/test/java -name '*Test.java' | LC_ALL=C sort | awk -F/ -v excluded="$1" '{
+        class = $0; gsub(/^.*\/java\/|\.java$/, "", class); gsub(/\//, ".", class)
+        layer = $1 == "raft" ? "raft" : $1 == "simulation" ? "scenarios" : "unit"
+        if (class ~ /Conformance/) layer = "conformance"
+        if (class ~ /\.dist\.rules\./) layer = "static"
+        shared = left_out = 0
+        while ((getline line < $0) > 0) {
+            if (line ~ /^ *@Tag\("acceptance"/) layer = "acceptance"
+            if (line ~ /^@Tag\("shared"/) shared = 1
+            if (line ~ "^@Tag[(]\"(" excluded ")\"") left_out = 1
+        }
+        close($0)
+        job = shared ? "shared" : layer == "acceptance" ? substr($NF, 1, length($NF) - 5) : $1
+        if (!left_out) print layer "/" job, $1, class
+    }'
+}
+
+# only NAME...: keeps the lines of test_classes that have one of the names as layer, job or class.
+only() {
+    awk -v names=" $* " 'function named(word) { return index(names, " " word " ") }
+        { layer = $1; sub(/\/.*/, "", layer); simple = $3; sub(/.*\./, "", simple) }
+        named(layer) || named($1) || named($3) || named(simple)'
+}
+
+# Groups the lines of test_classes into "LAYER/JOB MODULE CLASS...".
+as_jobs() {
+    awk '{ classes[$1 " " $2] = classes[$1 " " $2] " " $3 }
+        END { for (job in classes) print job classes[job] }'
+}
+
+# slowest_first FILE: sorts jobs by the results of an earlier run, so that no slow job starts last.
+# Jobs that the file does not know come first.
+slowest_first() {
+    awk -v file="$1" 'BEGIN { while ((getline < file) > 0) seconds[$1] = $3 }
+        { print ($1 in seconds ? seconds[$1] : 99999), $0 }' | sort -k1,1rn -k2,2 | cut -d' ' -f2-
+}
+
+# changed_files REVISION: the files that differ since this branch left it, untracked ones included.
+changed_files() {
+    local base
+    base=$(git merge-base HEAD "$1" 2>/dev/null) ||
+        die "Expected to compare with $1, but git does not know it. Run 'git fetch', or name" \
+            "another revision: --changed=HEAD."
+    git diff --name-only --no-renames "$base"
+    git ls-files --others --exclude-standard
+}
+
+# affected_by_path FILE...: the layers and classes that use these files without a reference from
+# compiled code. Affected.java finds the others.
+affected_by_path() {
+    local file
+    echo static
+    for file; do
+        case "$file" in
+            pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options)
+                echo unit conformance scenarios raft acceptance
+                ;;
+            console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
+                echo console ConsoleInBrowserTest
+                ;;
+            console/*) echo console ;;
+            docs/openapi.json) echo console OpenApiGoldenTest ;;
+            docs/*/*) ;;
+            README.md | docs/*.md) echo DocumentedCommandsTest ;;
+            covey | dev | tools/* | dist/src/main/package/*)
+                basename -s .java dist/src/test/java/dev/covey/dist/{checkout,bundle}/*Test.java
+                echo OneMachineTest PackagedTest
+                ;;
+            # Every acceptance test runs the whole program; this one uses most of it.
+            */src/main/* | */pom.xml) echo ClusterOnHostsTest ;;
+        esac
+    done
+}
