@@ -80,17 +80,17 @@ public final class HttpServer implements AutoCloseable {
             throws IOException {
         Files.deleteIfExists(socket);
         Deadlines deadlines = new Deadlines(Bounds.PUBLIC, clock, tasks);
-        try {
-            WebServer server =
-                    config(Bounds.PUBLIC, deadlines, door)
-                            .bindAddress(UnixDomainSocketAddress.of(socket))
-                            .build()
-                            .start();
-            return new HttpServer(server, deadlines);
-        } catch (RuntimeException e) {
+        WebServer server =
+                config(Bounds.PUBLIC, deadlines, door)
+                        .bindAddress(UnixDomainSocketAddress.of(socket))
+                        .build()
+                        .start();
+        // The library only logs that it could not bind.
+        if (!server.isRunning()) {
             deadlines.close();
-            throw new IOException("cannot listen on " + socket, e);
+            throw new IOException("cannot listen on " + socket);
         }
+        return new HttpServer(server, deadlines);
     }
 
     private static WebServerConfig.Builder config(
