@@ -71,7 +71,7 @@ final class SharedCluster {
                 "one is active",
                 () -> {
                     String _ = machines.tried(one, "master transfer one");
-                    return Machines.answer(one, "/readyz").path("active").asBoolean();
+                    return Machines.answer(one, "/readyz").path("role").asString().equals("active");
                 });
     }
 

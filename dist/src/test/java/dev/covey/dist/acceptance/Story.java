@@ -105,8 +105,8 @@ final class Story {
         Subscriber.Slow download = first().begin(DOWNLOAD);
         until("the download runs", () -> download.soFar() > 10 * MB);
         until("writes go through", () -> firstWrite(writer, 0).isPresent());
-        long killed = System.currentTimeMillis();
         cluster.kill(active);
+        long killed = System.currentTimeMillis();
         until("the next write", () -> firstWrite(writer, killed).isPresent());
         System.out.printf(
                 "active master killed -> the next one's first write: %d ms%n",
