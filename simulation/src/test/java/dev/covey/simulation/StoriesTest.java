@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -23,10 +25,19 @@ final class StoriesTest {
                     System.getProperty("covey.root", ".."),
                     "simulation/src/test/resources/stories");
 
+    /** A month of a running worker takes longer than all other stories together. */
+    private static final Path LONGEST = STORIES.resolve("all-masters-away-for-a-month");
+
+    @Test
+    @Tag("long")
+    void aWorkerServesForAMonthWithoutMasters() {
+        tell(LONGEST);
+    }
+
     @TestFactory
     Stream<DynamicTest> stories() throws IOException {
         try (Stream<Path> all = Files.list(STORIES)) {
-            return all.sorted().toList().stream()
+            return all.filter(story -> !story.equals(LONGEST)).sorted().toList().stream()
                     .map(story -> DynamicTest.dynamicTest(name(story), () -> tell(story)));
         }
     }
