@@ -211,37 +211,13 @@
   </build>
 
   <profiles>
-    <!-- The compiler's checks. They take three times as long as compiling, so they have an output folder
-         of their own and run beside the tests. -->
+    <!-- The checkers that tools/gates runs. -->
     <profile>
       <id>gates</id>
-      <build>
-        <directory>${project.basedir}/target/gates</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <showWarnings>true</showWarnings>
-              <compilerArgs>
-                <!-- Everything on but: processing (annotations without a processor are normal), serial (nothing here
-                     is ever serialized by Java), classfile and path (what other people's jars say about themselves). -->
-                <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- StringSplitter asks for a library that is not used here. -->
-                <arg>-Xplugin:ErrorProne -Xep:StringSplitter:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/gates/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
     </profile>
     <!-- The program without its tests, for ./covey. -->
     <profile>

@@ -5,13 +5,17 @@
 all_layers=(static unit conformance scenarios raft acceptance console)
 
 # Checks the scripts that people start, and all that those source.
-shellcheck_all=(shellcheck -a -x covey dev .ci/run "$root"/dist/src/main/package/bin/*
+shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
     dist/src/main/resources/dev/covey/dist/bundle/install.sh)
+
+# Maven's arguments to compile the program and its tests and to write down their class paths.
+build_for_tests=(-T1C -DskipTests package dependency:build-classpath
+    -Dmdep.outputFile=target/test.classpath)
 
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
-# How many acceptance jobs run at once. Each waits most of its time, and needs up to 3 GB of memory.
-acceptance_slots() {
+# How many Java jobs run at once. A job waits much of its time, and needs up to 3 GB of memory.
+job_slots() {
     awk -v most=$((2 * $(nproc))) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
         END { print (fit < 1 ? 1 : fit > most ? most : fit) }' /proc/meminfo
 }
@@ -69,15 +73,20 @@ run_console() {
 
 # These have no time-outs of their own, so they can take the processor time that tests leave.
 run_checks() {
+    local file sources=()
+    for file in "${changed[@]}"; do
+        [[ $file == */src/*.java && -f $file ]] && sources+=("$file")
+    done
     run_job static/shellcheck . "${shellcheck_all[@]}"
-    run_job static/compiler . nice -n 19 "$maven" -B -ntp -Pgates test-compile
-    run_job static/format . nice -n 19 "$maven" -B -ntp -q spotless:check
+    if [ -z "$since" ] || [ ${#sources[@]} != 0 ]; then
+        run_job static/compiler . nice -n 3 tools/gates "$maven" "${sources[@]}"
+    fi
+    run_job static/format . nice -n 3 "$maven" -B -ntp -q spotless:check
 }
 
 run_java() {
     local affected queue
-    run_job build/java . "$maven" -B -ntp -T1C -DskipTests package dependency:build-classpath \
-        -Dmdep.outputFile=target/test.classpath || return
+    run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
     if [ ${#changed[@]} != 0 ]; then
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
             fail_job build/affected "Expected to find the affected tests, but that failed."
@@ -85,10 +94,7 @@ run_java() {
     fi
     queue=$(test_classes "$excluded_tags" | only "${chosen[@]}" | as_jobs |
         slowest_first "$(cache_dir)/test-results")
-    # The other layers compute all the time, so they fill the gaps that acceptance tests leave.
-    in_background run_queue $((($(nproc) + 1) / 2)) "$(grep -v '^acceptance/' <<<"$queue")"
-    in_background run_queue "${COVEY_TEST_SLOTS:-$(acceptance_slots)}" \
-        "$(grep '^acceptance/' <<<"$queue")"
+    in_background run_queue "${COVEY_TEST_SLOTS:-$(job_slots)}" "$queue"
     ! is_chosen static || in_background run_checks
     wait
 }
