@@ -60,6 +60,8 @@ final class CertificatesTest {
             assertThat(keys().values()).doesNotContainAnyElementsOf(before.values());
             assertThat(lines()).as("no connection ended").containsAll(lines);
 
+            machines.covey(two, "route create forwarded-with-the-new-key");
+
             String string = machines.value(one, "join-info");
             machines.covey(one, "cert rotate --ca");
             assertThat(lines()).as("no connection ended").containsAll(lines);

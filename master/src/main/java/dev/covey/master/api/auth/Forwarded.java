@@ -33,6 +33,9 @@ public final class Forwarded {
     /** Says where the request came from, and that it has been forwarded. */
     public static final String PEER = "Covey-Forwarded-For";
 
+    /** The problem code for these headers without the current certificate of a master. */
+    public static final String NOT_A_MASTER = "not_a_master";
+
     private Forwarded() {}
 
     /** True if the request says that another master forwards it. */
@@ -87,7 +90,7 @@ public final class Forwarded {
         if (!master) {
             throw new ProblemException(
                     new Problem.Forbidden(
-                            "not_a_master",
+                            NOT_A_MASTER,
                             "Expected a master's client certificate beside this header."));
         }
     }

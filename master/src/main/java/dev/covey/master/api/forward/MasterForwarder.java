@@ -11,6 +11,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.pki.tls.Tls;
 import dev.covey.runtime.store.Leadership;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -68,7 +70,8 @@ public final class MasterForwarder implements Forwarder {
     private final Leadership leadership;
     private final String self;
     private final Ways ways;
-    private final HttpClient client;
+    private final Supplier<HttpClient> newClient;
+    private volatile HttpClient client;
 
     /** By which way a master is dialled, if it has several. */
     @FunctionalInterface
@@ -96,14 +99,16 @@ public final class MasterForwarder implements Forwarder {
         this.leadership = leadership;
         this.self = self;
         this.ways = ways;
-        this.client =
-                HttpClient.newBuilder()
-                        .sslContext(tls)
-                        .sslParameters(Tls.clusterClient())
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(CONNECT)
-                        .executor(executor)
-                        .build();
+        this.newClient =
+                () ->
+                        HttpClient.newBuilder()
+                                .sslContext(tls)
+                                .sslParameters(Tls.clusterClient())
+                                .version(HttpClient.Version.HTTP_1_1)
+                                .connectTimeout(CONNECT)
+                                .executor(executor)
+                                .build();
+        this.client = newClient.get();
     }
 
     @Override
@@ -114,11 +119,14 @@ public final class MasterForwarder implements Forwarder {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    answer(
-                            client.send(
-                                    request(call, active.get()),
-                                    HttpResponse.BodyHandlers.ofInputStream())));
+            HttpRequest request = request(call, active.get());
+            Response response = send(request);
+            if (refusesOurCertificate(response)) {
+                // Pooled connections still show the key that this node had before a rotation.
+                client = newClient.get();
+                response = send(request);
+            }
+            return Optional.of(response);
         } catch (ConnectException
                 | HttpConnectTimeoutException
                 | SSLHandshakeException
@@ -131,6 +139,16 @@ public final class MasterForwarder implements Forwarder {
             Thread.currentThread().interrupt();
             return lost(call);
         }
+    }
+
+    private Response send(HttpRequest request) throws IOException, InterruptedException {
+        return answer(client.send(request, HttpResponse.BodyHandlers.ofInputStream()));
+    }
+
+    private static boolean refusesOurCertificate(Response response) {
+        return response.status() == 403
+                && response.content() instanceof Response.Content.Bytes(byte[] problem)
+                && Json.readTree(problem).path("code").asString("").equals(Forwarded.NOT_A_MASTER);
     }
 
     /** A read that was lost is as if it had not been sent; a write may have been done. */
