@@ -35,7 +35,7 @@ final class DeposedMasterTest {
         // It takes this in as soon as it runs again, still in the belief that it leads.
         Running late = old.start("late", post(token, "late"));
         until("another is active", () -> cluster.masters().stream().anyMatch(h -> reigns(h, old)));
-        until("it writes", () -> machines.exit(other, "route create meanwhile") == 0);
+        until("it writes", () -> machines.writes(other, "meanwhile"));
         cluster.process(old).signal("CONT");
 
         assertThat(late.await(SOON)).isLessThan(30);

@@ -149,7 +149,7 @@ final class LinksTest {
         void aLinkIsTakenAwayWhileItIsUsed() {
             machines.covey(one, "node readdress one --link0 10.78.0.1");
             one.run("ip addr del 10.77.0.1/24 dev eth0");
-            until("it is followed there", () -> machines.exit(one, "route create after") == 0);
+            until("it is followed there", () -> machines.writes(one, "after"));
             until("nobody watches a single link", () -> of(0, "answers") == 0);
             for (String master : List.of("one", "two", "three")) {
                 until(

@@ -131,6 +131,14 @@ final class Machines {
         return run(host, arguments).exit();
     }
 
+    /**
+     * Tries to create a route, for tests that wait until a cluster accepts writes. An earlier try
+     * whose outcome was unknown may have created it.
+     */
+    boolean writes(Host host, String route) {
+        return exit(host, "route create " + route) == 0 || exit(host, "route show " + route) == 0;
+    }
+
     /** What the API answers about something of the cluster, such as {@code nodes}. */
     static JsonNode asked(Host host, String path) {
         return answer(host, "/v1/clusters/self/" + path);

@@ -76,7 +76,7 @@ final class MasterRolesTest {
             machines.covey(one, "master transfer one");
 
             first.signal("KILL");
-            until("another leads", () -> machines.exit(two, "route create without-one") == 0);
+            until("another leads", () -> machines.writes(two, "without-one"));
             Machines.ready(one, machines.start(one, "again", "server"));
             until("all three are back", () -> voters(two) == 3);
 

@@ -86,12 +86,6 @@ final class QuorumRecoveryTest {
             return Machines.asked(host, "masters");
         }
 
-        /** What may have been done is not done again. */
-        private boolean writes(Host host, String route) {
-            return machines.exit(host, "route create " + route) == 0
-                    || machines.covey(host, "route list").contains(route);
-        }
-
         private int subscribed() {
             return three.exitOf(SHORT, "curl -fsk -m 10 https://127.0.0.1:8443" + subscription);
         }
@@ -102,7 +96,7 @@ final class QuorumRecoveryTest {
 
         void twoDieWithAWriteOfTheirOwn() {
             three.unplug();
-            until("two of three write", () -> writes(one, "theirs"));
+            until("two of three write", () -> machines.writes(one, "theirs"));
             // Killed processes would not do: what they had sent would still arrive.
             one.powerOff();
             two.powerOff();
@@ -150,7 +144,7 @@ final class QuorumRecoveryTest {
                     .contains("only one that votes");
             long began = System.nanoTime();
             third = Machines.ready(three, machines.start(three, "recovered", "server"));
-            until("it is written again", () -> writes(three, "after"));
+            until("it is written again", () -> machines.writes(three, "after"));
             System.out.printf(
                     "written %d ms after the survivor was started%n",
                     (System.nanoTime() - began) / 1_000_000);

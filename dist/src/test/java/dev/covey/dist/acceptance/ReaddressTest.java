@@ -40,7 +40,7 @@ final class ReaddressTest {
 
         // Its vote is needed from now on: it is reached, or nothing is written.
         cluster.process(cluster.two).signal("KILL");
-        until("it votes there", () -> machines.exit(one, "route create after") == 0);
+        until("it votes there", () -> machines.writes(one, "after"));
         assertThat(machines.covey(three, "route list")).contains("after");
         assertThat(cluster.process(three).alive()).isTrue();
         until(

@@ -100,7 +100,7 @@ final class StandbyTest {
             assertThat(observer.await(BOUND)).isNotNegative();
             assertThat(machines.covey(far, "standby promote --yes")).contains("epoch 2 has begun");
             observer = Machines.ready(far, machines.start(far, "alone", "server"));
-            until("it is written there", () -> machines.exit(far, "route create there") == 0);
+            until("it is written there", () -> machines.writes(far, "there"));
             until("the worker is there", () -> machines.covey(far, "nodes").contains("work"));
             assertThat(machines.covey(far, "route list")).contains("first", "meanwhile", "there");
             assertThat(observers(far)).isEmpty();

@@ -51,16 +51,16 @@ final class WitnessTest {
             itIsCalledAWitnessAndNeverLeads();
 
             second.signal("KILL");
-            until("it is written without one master", () -> writes(one, "without-two"));
+            until("it is written without one master", () -> machines.writes(one, "without-two"));
             first.signal("KILL");
             back(two);
-            until("who was away goes on", () -> writes(two, "without-one"));
+            until("who was away goes on", () -> machines.writes(two, "without-one"));
             assertThat(machines.covey(two, "route list")).contains("without-two", "without-one");
             back(one);
             until("all three are back", () -> votes(two) == 3);
 
             third.run("kill -9 $(cat /var/lib/covey/run/ready)");
-            until("nobody misses it", () -> writes(two, "without-the-witness"));
+            until("nobody misses it", () -> machines.writes(two, "without-the-witness"));
             Running witness = back(third);
             until("it votes again", () -> votes(two) == 3);
             itVotesInAnotherCluster();
@@ -118,10 +118,6 @@ final class WitnessTest {
 
         private String status() {
             return machines.covey(one, "status");
-        }
-
-        private boolean writes(Host host, String route) {
-            return machines.exit(host, "route create " + route) == 0;
         }
 
         private long votes(Host host) {

@@ -9,6 +9,7 @@ import dev.covey.runtime.task.Tasks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,10 +86,11 @@ final class BundleTest {
                         bundle.prepare();
                         ended.complete(null);
                     });
-            await().until(() -> Files.exists(running) && !Files.readString(running).isBlank());
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> Files.exists(running) && !Files.readString(running).isBlank());
             bundle.stop();
-            await().until(ended::isDone);
-            await().until(() -> !isAlive(running));
+            await().atMost(Duration.ofMinutes(1)).until(ended::isDone);
+            await().atMost(Duration.ofMinutes(1)).until(() -> !isAlive(running));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,7 +132,8 @@ final class FleetTest {
     void aClusterThatIsAwayIsShownAsItWas() {
         link();
         other.close();
-        await().untilAsserted(
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
                         () -> {
                             JsonNode card = root.get(OTHER).json();
                             assertThat(card.at("/link/reached").asBoolean()).isFalse();

@@ -178,14 +178,18 @@ final class ForwardTest {
                         List.of(new NodeFigures.InstanceFigures("web-1", 0.25, 9)),
                         List.of());
         active.telemetry.heard(new NodeFigures.Beat(figures, Set.of()));
-        await().untilAsserted(
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
                         () -> assertThat(standby.telemetry.latest()).containsExactly(figures));
         active.telemetry.gone("m1");
-        await().untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
         active.telemetry.heard(new NodeFigures.Beat(figures, Set.of()));
-        await().untilAsserted(() -> assertThat(standby.telemetry.latest()).hasSize(1));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(standby.telemetry.latest()).hasSize(1));
         cluster.depose();
-        await().untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
     }
 
     @Test

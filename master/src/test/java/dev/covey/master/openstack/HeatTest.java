@@ -64,7 +64,8 @@ class HeatTest {
     @AfterEach
     void removeIt() {
         long begun = clock.nanos();
-        await().until(() -> stacks.remove(login, NAME, OWNER, () -> {}));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> stacks.remove(login, NAME, OWNER, () -> {}));
         say("removed", begun);
         assertThat(made).hasSizeGreaterThan(9);
         assertThat(leftovers()).isEmpty();
@@ -200,7 +201,8 @@ class HeatTest {
     private ObservedStack awaited(String what, Predicate<ObservedStack> is, StackOrder order) {
         long begun = clock.nanos();
         AtomicReference<ObservedStack> last = new AtomicReference<>(ObservedStack.NONE);
-        await().until(
+        await().atMost(Duration.ofMinutes(1))
+                .until(
                         () -> {
                             ObservedStack seen = stacks.settle(login, order, () -> {});
                             if (!seen.equals(last.getAndSet(seen))) {

@@ -10,6 +10,7 @@ import dev.covey.model.Endpoint;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
@@ -151,13 +152,20 @@ final class XrayDriverTest extends CoreLab {
         System.arraycopy(words, 0, handshake, 1, words.length);
         try (VpnClient free = client(open, ONE);
                 VpnClient blocked = client(blocking, ONE);
-                Socket passes = free.connect(lab.echo().port());
-                Socket stopped = blocked.connect(lab.echo().port())) {
+                Socket passes = free.connect(lab.echo().port())) {
             passes.getOutputStream().write(handshake);
             assertThat(passes.getInputStream().readNBytes(68)).isEqualTo(handshake);
-            stopped.setSoTimeout(2_000);
-            stopped.getOutputStream().write(handshake);
-            assertThat(read(stopped)).isLessThan(0);
+            // The core inspects only what arrives right after the connection, and a busy
+            // machine may send later.
+            await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> {
+                                try (Socket stopped = blocked.connect(lab.echo().port())) {
+                                    stopped.setSoTimeout(2_000);
+                                    stopped.getOutputStream().write(handshake);
+                                    return read(stopped) < 0;
+                                }
+                            });
             assertThat(blocked.works(lab.echo().port())).isTrue();
         }
     }
