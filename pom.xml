@@ -158,6 +158,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <!-- For ./dev docs and IDEs. ./dev test starts JUnit itself: see tools/test. -->
             <excludedGroups>acceptance,long,heat</excludedGroups>

@@ -18,8 +18,17 @@ stop_jobs() {
     # shellcheck disable=SC2046
     kill $(jobs -p) 2>/dev/null
     wait
+    kill_leftovers
     exit 130
 }
+
+# Kills what the current job has left in its process group, such as the nodes of a crashed JVM.
+kill_leftovers() {
+    [ -z "${job_group:-}" ] || kill -KILL -- "-$job_group" 2>/dev/null
+}
+
+# plan_jobs JOB...: from now on each of them counts as failed until it has a result.
+plan_jobs() { mkdir -p "$results" "${@/#/$results/}"; }
 
 # await_slot COUNT: waits until this shell has fewer than COUNT commands in the background.
 await_slot() {
@@ -28,13 +37,16 @@ await_slot() {
 
 # run_job JOB FOLDER COMMAND...: runs the command in a folder of the checkout; returns its status.
 run_job() {
-    local job=$1 folder=$2 out=$results/$1 began=$SECONDS status verdict=ok
+    local job=$1 folder=$2 out=$results/$1 began=$SECONDS job_group status verdict=ok
     shift 2
     mkdir -p "$out"
     # timeout gives the command a process group, and passes signals on to all of that group.
-    env -C "$root/$folder" timeout -v -k 30 "$job_limit_seconds" "$@" >"$out/log" 2>&1 </dev/null &
-    wait $!
+    env -C "$root/$folder" timeout -v -k 30 "$job_limit_seconds" "$@" \
+        >"$out/log" 2>&1 </dev/null 8>&- &
+    job_group=$!
+    wait $job_group
     status=$?
+    kill_leftovers
     echo "$status $((SECONDS - began))" >"$out/result"
     if [ $status != 0 ]; then
         verdict=FAIL
@@ -48,14 +60,13 @@ run_job() {
 # once more, so that nobody's work waits for somebody else's bug; the summary calls them flaky.
 run_tests() {
     local out=$results/$1 failures
-    if run_job "$@"; then
-        [ -n "$(read_reports "$out")" ] || fail_job "$1" "$1 ran no test."
-        return
+    if ! run_job "$@"; then
+        failures=$(read_reports "$out" | sed -n 's/^failed\t/flaky: /p')
+        [ "${CI:-}" = true ] && [ -n "$failures" ] || return 1
+        mv "$out/log" "$out/first.log" && rm "$out"/*.xml
+        run_job "$@" && echo "$failures" >"$out/flaky" || return 1
     fi
-    failures=$(read_reports "$out" | sed -n 's/^failed\t/flaky: /p')
-    [ "${CI:-}" = true ] && [ -n "$failures" ] || return 1
-    mv "$out/log" "$out/first.log" && rm "$out"/*.xml
-    run_job "$@" && echo "$failures" >"$out/flaky"
+    [ -n "$(read_reports "$out")" ] || fail_job "$1" "$1 ran no test."
 }
 
 # read_reports FOLDER: what the JUnit reports below the folder say, as reports.awk prints it.
@@ -69,4 +80,12 @@ fail_job() {
     mkdir -p "$results/$1"
     echo "$2" | tee -a "$results/$1/log"
     echo 1 0 >"$results/$1/result"
+}
+
+# skip_job JOB REASON: records a job that this machine cannot run as one skipped test.
+skip_job() {
+    mkdir -p "$results/$1"
+    printf '<testcase classname="%s" name="all">\n<skipped message="%s"/>\n</testcase>\n' \
+        "$1" "$2" >"$results/$1/skipped.xml"
+    echo 0 0 >"$results/$1/result"
 }

@@ -14,9 +14,9 @@ build_for_tests=(-T1C -DskipTests package dependency:build-classpath
 
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
-# How many Java jobs run at once. A job waits much of its time, and needs up to 3 GB of memory.
+# How many Java jobs run at once. A job waits some of its time, and needs up to 3 GB of memory.
 job_slots() {
-    awk -v most=$((2 * $(nproc))) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
+    awk -v most=$(($(nproc) + 1)) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
         END { print (fit < 1 ? 1 : fit > most ? most : fit) }' /proc/meminfo
 }
 
@@ -61,13 +61,14 @@ console_tests() {
 
 run_console() {
     local script
+    plan_jobs console/e2e
     for script in typecheck lint size; do run_job "console/$script" console npm run -s $script; done
     console_tests unit test
     if [ -n "${CHROMIUM:-}" ] || have chromium-headless-shell || have chromium; then
         E2E_PORT=$(node -e 'const s = require("net").createServer().listen(0, "127.0.0.1", () => {
             console.log(s.address().port); s.close(); })') console_tests e2e e2e
     else
-        say "Tests of the console in a browser are skipped. Install: chromium"
+        skip_job console/e2e "needs chromium"
     fi
 }
 
@@ -77,8 +78,15 @@ run_checks() {
     for file in "${changed[@]}"; do
         [[ $file == */src/*.java && -f $file ]] && sources+=("$file")
     done
-    run_job static/shellcheck . "${shellcheck_all[@]}"
-    if [ -z "$since" ] || [ ${#sources[@]} != 0 ]; then
+    plan_jobs static/format
+    if have shellcheck; then
+        run_job static/shellcheck . "${shellcheck_all[@]}"
+    else
+        skip_job static/shellcheck "needs shellcheck"
+    fi
+    if [ -z "$since" ] || is_chosen static/compiler; then
+        run_job static/compiler . nice -n 3 tools/gates "$maven"
+    elif [ ${#sources[@]} != 0 ]; then
         run_job static/compiler . nice -n 3 tools/gates "$maven" "${sources[@]}"
     fi
     run_job static/format . nice -n 3 "$maven" -B -ntp -q spotless:check
@@ -91,10 +99,15 @@ run_java() {
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
             fail_job build/affected "Expected to find the affected tests, but that failed."
         mapfile -t -O ${#chosen[@]} chosen <<<"$affected"
+        affected=$(test_classes bench | only "${chosen[@]}" |
+            grep -vxFf <(test_classes "$excluded_tags") | sed 's/.*\.//' | paste -sd' ')
+        [ -z "$affected" ] || say "also affected, but only run by --long or --heat: $affected"
     fi
     queue=$(test_classes "$excluded_tags" | only "${chosen[@]}" | as_jobs |
         slowest_first "$(cache_dir)/test-results")
-    in_background run_queue "${COVEY_TEST_SLOTS:-$(job_slots)}" "$queue"
+    # shellcheck disable=SC2046
+    plan_jobs $(cut -d' ' -f1 <<<"$queue")
+    in_background run_queue "$slots" "$queue"
     ! is_chosen static || in_background run_checks
     wait
 }
@@ -112,7 +125,7 @@ run_layers() {
 # not start is a failure.
 need_heat() {
     trap stop_heat EXIT
-    install_heat_packages || return 1
+    install_heat_packages || { skip_job acceptance/heat "needs Keystone and Heat" && return 1; }
     start_heat || { fail_job build/heat "Heat did not start: see build/heat/run." && return 1; }
 }
 
@@ -143,7 +156,8 @@ parse_test_arguments() {
 # dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
     local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
-    local files classes
+    local files classes slots=${COVEY_TEST_SLOTS:-$(job_slots)}
+    [[ $slots =~ ^[1-9][0-9]*$ ]] || die "Expected COVEY_TEST_SLOTS of 1 or more, but found $slots."
     parse_test_arguments "$@"
     if [ -n "$since" ]; then
         files=$(changed_files "$since") || exit 1
@@ -154,6 +168,8 @@ dev_test() {
     classes=$(test_classes "$excluded_tags" | only "${chosen[@]}")
     # A thousand kills alone take most of an hour.
     [ $long = no ] || job_limit_seconds=14400 slow_seconds=14400
+    mkdir -p build && exec 8>build/test.lock
+    flock -n 8 || die "Expected no other test run in this checkout. Wait for it, or use a worktree."
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
     [ -z "$classes" ] || { need_java && export_go_programs; }

@@ -56,19 +56,20 @@ changed_files() {
 # compiled code. Affected.java finds the others.
 affected_by_path() {
     local file
-    echo static
+    echo static TestSelectionTest
     for file; do
         case "$file" in
             pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options)
-                echo unit conformance scenarios raft acceptance
+                echo unit conformance scenarios raft acceptance console static/compiler
                 ;;
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
                 echo console ConsoleInBrowserTest
                 ;;
-            console/*) echo console ;;
+            tools/gates) echo static/compiler ;;
+            console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest ;;
             docs/*/*) ;;
-            README.md | docs/*.md) echo DocumentedCommandsTest ;;
+            README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
             covey | dev | tools/* | dist/src/main/package/*)
                 basename -s .java dist/src/test/java/dev/covey/dist/{checkout,bundle}/*Test.java
                 echo OneMachineTest PackagedTest

@@ -93,7 +93,7 @@ final class TestJobsTest {
                 "run_tests unit/b . true",
                 "run_job unit/b . no-such-program",
                 "job_limit_seconds=0.1 run_tests unit/b . sleep 600",
-                "mkdir $results/unit/b"
+                "plan_jobs unit/b"
             })
     void aJobThatCrashesHangsOrReportsNothingTurnsTheRunRed(String job) {
         Bash.Result result = run(GREEN + job + "; summary 1");
@@ -102,6 +102,18 @@ final class TestJobsTest {
                 .contains("failed: unit/b")
                 .endsWith("1 passed, 1 failed, 0 skipped\n");
         assertThat(result.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void aJobThatCannotRunHereIsReportedAsSkipped() {
+        assertThat(run(GREEN + "skip_job a/b 'needs c'; summary 1").out())
+                .endsWith("skipped: a/b.all: needs c\n1 passed, 0 failed, 1 skipped\n");
+    }
+
+    @Test
+    void aJobLeavesNoChildBehind() {
+        // cat ends only when the last process that holds the pipe has ended.
+        assertThat(run("run_job a/b . sh -c 'sleep 600 &' 3>&1 | cat").out()).startsWith("ok");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class TestSelectionTest {
     @Test
     void filesThatNoClassRefersToSelectTestsByTheirPath() {
         assertThat(lines("affected_by_path console/src/main.tsx"))
-                .containsExactly("static", "console");
+                .containsExactly("static TestSelectionTest", "console");
         assertThat(lines("test_classes long | only $(affected_by_path README.md dev kv/pom.xml)"))
                 .map(line -> line.substring(line.lastIndexOf('.') + 1))
                 .contains("DocumentedCommandsTest", "ClusterOnHostsTest", "LauncherTest");

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of a member, asked for with curl. */
+@Tag("long")
 class StorePagesTest {
 
     private static final Path CURL = Path.of("/usr/bin/curl");
