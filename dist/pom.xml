@@ -12,9 +12,8 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-raft</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-store</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-etcd</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId></dependency>
@@ -22,7 +21,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-raft</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
 

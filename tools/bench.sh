@@ -3,11 +3,23 @@
 # build.sh.
 
 # What figures are compared with, and what asks for them.
-bench_packages=(etcd-server etcd-client wrk)
+bench_packages=(wrk)
 
-# dev_bench [NAME...] [--quick|--long] [-o json]
+# build_plain_etcd FOLDER: stock etcd of the version that Covey runs, with etcdctl and the benchmark.
+build_plain_etcd() {
+    local module=$1/source
+    say "building etcd and its benchmark to compare with (Go module proxy; takes minutes)"
+    mkdir -p "$module" && cp "$root"/tools/etcd/go.* "$module" || return 1
+    echo "require go.etcd.io/etcd/v3 $etcd_benchmark_version" >>"$module/go.mod"
+    local -x GOFLAGS=-mod=mod JAVA_HOME=$jdk
+    go_build "$module" go.etcd.io/etcd/server/v3 "$1/etcd" &&
+        go_build "$module" go.etcd.io/etcd/etcdctl/v3 "$1/etcdctl" &&
+        go_build "$module" go.etcd.io/etcd/v3/tools/benchmark "$1/benchmark"
+}
+
+# dev_bench [NAME...] [--quick] [-o json]
 dev_bench() {
-    local classes=$root/build/bench/classes package missing=() junit
+    local classes=$root/build/bench/classes package missing=() junit peer
     for package in "${bench_packages[@]}"; do
         have dpkg-query && ! has_package "$package" && missing+=("$package")
     done
@@ -16,16 +28,19 @@ dev_bench() {
         apt_install "${missing[@]}" || say "Expected apt-get to install them, but it failed."
     fi
     ensure_built
+    peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
+    [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
     # The code that measures lies beside tests, whose fixtures it uses: test hosts say by JUnit what
     # they miss.
     junit=$(find ~/.m2/repository/org/{junit,opentest4j,apiguardian} -name '*.jar' | tr '\n' ':')
     rm -rf "$classes" && mkdir -p "$classes" "$root/build/bench/data"
     "$jdk/bin/javac" -nowarn -proc:none -d "$classes" -cp "$app/lib/*:$junit" \
-        -sourcepath "$root/raft/src/test/java:$root/dist/src/test/java" \
+        -sourcepath "$root/dist/src/test/java" \
         "$root"/dist/src/test/java/dev/covey/bench/*.java || return 1
     cp -r "$root/dist/src/test/resources/." "$classes"
     COVEY_XRAY=$(readlink -f "$app/bin/xray") "$jdk/bin/java" -XX:+UseSerialGC -Xmx512m \
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
+        -Dcovey.bench.etcd="$peer" \
         -Dcovey.bench.classes="$classes" -cp "$classes:$app/lib/*:$junit" dev.covey.bench.Bench "$@"
 }

@@ -7,7 +7,7 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main console \( -name node_modules \
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/etcd console \( -name node_modules \
         -o -path console/dist -o -path console/target \) -prune -o "$@" 2>/dev/null
 )
 
@@ -20,7 +20,7 @@ is_fresh() {
     [ -r "$state" ] || return 1
     # shellcheck disable=SC1090
     . "$state"
-    [ -x "$jdk/bin/java" ] && [ -x "$app/bin/covey" ] &&
+    [ -x "$jdk/bin/java" ] && [ -x "$app/bin/covey" ] && [ -x "$app/bin/covey-etcd" ] &&
         [ -z "$(sources -newer "$state" -print -quit)" ]
 }
 
@@ -105,10 +105,11 @@ add_xray() {
 }
 
 build_all() {
-    local now log=$root/build/build.log
+    local now etcd log=$root/build/build.log
     check_machine
     need_java
     now=$(digest)
+    etcd=$(need_etcd) || exit 1
     build_console
     say "building the program"
     run_maven -q -Dquick -pl dist -am package >"$log" 2>&1 || {
@@ -116,6 +117,7 @@ build_all() {
         die "Expected the program to build, but it failed. The log is $log."
     }
     jdk=$JAVA_HOME
+    ln -sf "$etcd" "$root/dist/target/app/bin/covey-etcd"
     publish
     add_xray
     # The caches for nodes take too long to make after each change; installed programs have them.

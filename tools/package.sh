@@ -15,9 +15,9 @@ dev_package() {
     make_package "$out" "$(machine)" "$version" || return 1
     if [ "$(machine)" = amd64 ]; then
         make_package "$out" arm64 "$version" "$(JAVA_HOME=$jdk runtime_for arm64)" \
-            "$(JAVA_HOME=$jdk xray_for arm64)" ||
-            say "Expected a Java runtime for arm64 to make its package, but could not get one:" \
-                "it is left out. Install pip3, or run ./dev package on an arm64 machine."
+            "$(JAVA_HOME=$jdk need_etcd arm64)" "$(JAVA_HOME=$jdk xray_for arm64)" ||
+            say "Expected a Java runtime and etcd for arm64, but could not get both:" \
+                "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
     fi
     (cd "$out" && sha256sum ./*.tar.gz ./*.deb 2>/dev/null | sed 's: \./: :' | tee SHA256SUMS)
 }
@@ -29,12 +29,12 @@ xray_for() {
             "Install Go, or put an 'xray' into its folder bin."
 }
 
-# make_package FOLDER ARCHITECTURE VERSION [RUNTIME [XRAY]]: the tarball and the .deb. RUNTIME is
+# make_package FOLDER ARCHITECTURE VERSION [RUNTIME ETCD [XRAY]]: tarball and .deb. RUNTIME is
 # for another kind of machine than this one; Java can't link one for it without that machine's own
 # modules, which the JDK does not ship any more (JEP 493).
 make_package() {
     local file=$1/covey-linux-$2.tar.gz
-    [ $# -lt 4 ] || { [ -n "$4" ] && [ -x "$4/bin/java" ]; } || return 1
+    [ $# -lt 4 ] || { [ -n "$4" ] && [ -x "$4/bin/java" ] && [ -n "$5" ]; } || return 1
     say "packing ${file##*/}"
     "$app/bin/covey-bundle" "$file" "${@:4}" || return 1
     if have dpkg-deb; then

@@ -25,6 +25,13 @@ node_version=22.21.1
 node_sha256_amd64=219a152ea859861d75adea578bdec3dce8143853c13c5187f40c40e77b0143b2
 node_sha256_arm64=c86830dedf77f8941faa6c5a9c863bdfdd1927a336a46943decc06a38f80bfb2
 
+go_min=1.26
+# Go, which builds etcd; tools/etcd/go.mod pins etcd itself. Digests of the toolchain modules, as
+# verified by Go's checksum database.
+go_version=1.26.8
+go_sha256_amd64=30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7
+go_sha256_arm64=02b36b6787b3ac767668f630e2998df45a3b1f9ffee08d1bf3ef6487cd658d99
+
 xray_min=25
 # Xray-core; the Go module and the release carry the same source under two spellings of one version.
 xray_version=26.3.27
@@ -42,6 +49,5 @@ pebble_version=v2.10.3
 sing_box_version=v1.14.1
 sing_box_tags=with_utls
 
-# The API server of Kubernetes, which tests put in front of the store. Its staging modules have the
-# same version with a 0 for the 1.
-kubernetes_version=1.35.4
+# etcd's benchmark program, for ./dev bench only.
+etcd_benchmark_version=v3.7.3

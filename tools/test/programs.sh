@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Installs the programs that tests drive. Expects $classes, the tests that are to run, and the
-# functions of lib.sh and xray.sh.
+# functions of lib.sh, etcd.sh and xray.sh.
 
 # What tests use of a machine; they skip, with a reason, what is not there.
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
-    etcd-server etcd-client wireguard-tools wireguard-go fuse3 shellcheck faketime bind9
+    wireguard-tools wireguard-go fuse3 shellcheck faketime bind9
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
 
 install_test_packages() {
@@ -64,37 +64,10 @@ find_pebble() {
     echo "$program"
 }
 
-# Kubernetes' API server, in front of the store; it takes six minutes of a processor to build, so
-# only --long gets it.
-find_kube_apiserver() {
-    local home
-    home=$(cache_dir)/kube-apiserver-$kubernetes_version
-    [ -x "$home/kube-apiserver" ] || {
-        have go || return 1
-        say "getting kube-apiserver $kubernetes_version (Go module proxy; builds for minutes)"
-        build_kube_apiserver "$home" >/dev/null 2>&1 </dev/null
-    }
-    "$home/kube-apiserver" --version >/dev/null 2>&1 && echo "$home/kube-apiserver"
-}
-
-# A module cannot require Kubernetes without saying where its staging modules are.
-build_kube_apiserver() (
-    local made module=k8s.io/kubernetes@v$kubernetes_version
-    export GOFLAGS='-mod=mod -buildvcs=false'
-    made=$(mktemp -d) && trap 'rm -rf "$made"' EXIT && cd "$made" &&
-        go mod init covey.test/kube && go mod download "$module" || return
-    sed -n "s|^\t\(k8s\.io/[a-z-]*\) v0\.0\.0\$|replace \1 => \1 v0.${kubernetes_version#1.}|p" \
-        "$(go env GOMODCACHE)/$module/go.mod" | sort -u >>go.mod
-    echo "require k8s.io/kubernetes v$kubernetes_version" >>go.mod
-    mkdir -p "$1" && CGO_ENABLED=0 timeout 3000 go build -trimpath -ldflags='-s -w -buildid=' \
-        -o "$1/kube-apiserver.new" k8s.io/kubernetes/cmd/kube-apiserver &&
-        mv "$1/kube-apiserver.new" "$1/kube-apiserver"
-)
-
 # Builds the Go programs that are not in the cache, and tells the tests where all of them are.
 export_go_programs() {
     COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
-    [[ $classes != *.KubeApiserverTest* ]] || COVEY_KUBE_APISERVER=$(find_kube_apiserver)
-    export COVEY_XRAY COVEY_SING_BOX COVEY_KUBE_APISERVER COVEY_S3_SERVER COVEY_PEBBLE
+    etcd=$(need_etcd) || exit 1
+    export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
 }

@@ -2,7 +2,7 @@
 # ./dev test: builds once, then runs the chosen layers side by side; docs/decisions/0022 says why.
 # Expects $root and the functions of build.sh, heat/lab.sh and the other scripts in this folder.
 
-all_layers=(static unit conformance scenarios raft acceptance console)
+all_layers=(static unit conformance scenarios store acceptance console)
 
 # Checks the scripts that people start, and all that those source.
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
@@ -25,7 +25,7 @@ junit_job() {
     local job=$1 module=$2
     shift 2
     run_tests "$job" "$module" "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" -ea \
-        -Dcovey.root="$root" "${properties[@]}" \
+        -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${properties[@]}" \
         -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
             cat "$module/target/test.classpath"
         )" org.junit.platform.console.ConsoleLauncher execute --disable-banner \
@@ -95,6 +95,7 @@ run_checks() {
 run_java() {
     local affected queue
     run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
+    ln -sf "$etcd" dist/target/app/bin/covey-etcd
     if [ ${#changed[@]} != 0 ]; then
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
             fail_job build/affected "Expected to find the affected tests, but that failed."
@@ -134,7 +135,7 @@ parse_test_arguments() {
     local word
     for word; do
         case "$word" in
-            --long) long=yes properties=(-Dcovey.timing=lan "${properties[@]}") ;;
+            --long) long=yes ;;
             --heat) heat=yes ;;
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
@@ -156,7 +157,7 @@ parse_test_arguments() {
 # dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
     local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
-    local files classes slots=${COVEY_TEST_SLOTS:-$(job_slots)}
+    local files classes etcd slots=${COVEY_TEST_SLOTS:-$(job_slots)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "Expected COVEY_TEST_SLOTS of 1 or more, but found $slots."
     parse_test_arguments "$@"
     if [ -n "$since" ]; then

@@ -7,7 +7,7 @@
 test_classes() {
     find [a-z]*/src/test/java -name '*Test.java' | LC_ALL=C sort | awk -F/ -v excluded="$1" '{
         class = $0; gsub(/^.*\/java\/|\.java$/, "", class); gsub(/\//, ".", class)
-        layer = $1 == "raft" ? "raft" : $1 == "simulation" ? "scenarios" : "unit"
+        layer = $1 == "store" ? "store" : $1 == "simulation" ? "scenarios" : "unit"
         if (class ~ /Conformance/) layer = "conformance"
         if (class ~ /\.dist\.rules\./) layer = "static"
         shared = left_out = 0
@@ -60,11 +60,12 @@ affected_by_path() {
     for file; do
         case "$file" in
             pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options)
-                echo unit conformance scenarios raft acceptance console static/compiler
+                echo unit conformance scenarios store acceptance console static/compiler
                 ;;
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
                 echo console ConsoleInBrowserTest
                 ;;
+            tools/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
             tools/gates) echo static/compiler ;;
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest ;;

@@ -25,6 +25,7 @@ export function seed(name: string, now: () => Date): World {
       self: true,
       profileTitle: "Aurora",
       supportUrl: "https://help.example.net",
+      electionTimeoutMillis: 2000,
       firewallPorts: [443, 8443, 8444, 8445, 8446],
       caDigest: "3f5a".repeat(16),
       status: { state: "Active", why: "", warnings: [] },

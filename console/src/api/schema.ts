@@ -10,6 +10,7 @@ export interface Cluster {
   self: boolean;
   profileTitle: string;
   supportUrl: string;
+  electionTimeoutMillis?: number;
   firewallPorts: number[];
   mail?: Mail;
   webhook?: Webhook;

@@ -6,6 +6,7 @@ export interface Cluster extends Meta {
   self: boolean;
   profileTitle?: string;
   supportUrl?: string;
+  electionTimeoutMillis?: number;
   /** SHA-256 of its authority: by this other consoles know it when they link it. */
   caDigest: string;
   /** Of a cluster that lives on other servers and is shown here. */

@@ -29,6 +29,7 @@ function Form(props: { self: Cluster }) {
     name: self.name,
     profileTitle: self.profileTitle ?? "",
     supportUrl: self.supportUrl ?? "",
+    electionTimeout: String(self.electionTimeoutMillis ?? ""),
   }));
   const [fields, set] = useFields(before);
   const edit = useEdit("clusters", self, paths.cluster, nothing);
@@ -39,7 +40,9 @@ function Form(props: { self: Cluster }) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    edit.save(patch);
+    const { electionTimeout, ...rest } = patch;
+    const millis = Number(electionTimeout) || 0;
+    edit.save(electionTimeout === undefined ? rest : { ...rest, electionTimeoutMillis: millis });
   }
 
   return (
@@ -70,9 +73,16 @@ function Form(props: { self: Cluster }) {
           onChange={set("supportUrl")}
           error={fieldError(problem, "supportUrl")}
         />
+        <TextField
+          label="Election timeout (ms)"
+          hint="How long the active master may be silent. Raise it for slow networks or disks."
+          value={fields.electionTimeout}
+          onChange={set("electionTimeout")}
+          error={fieldError(problem, "electionTimeoutMillis")}
+        />
         <FormProblem
           problem={problem}
-          fields={["name", "profileTitle", "supportUrl"]}
+          fields={["name", "profileTitle", "supportUrl", "electionTimeoutMillis"]}
           onAgain={() => void edit.action.again()}
           onOverwrite={edit.overwrite}
         />

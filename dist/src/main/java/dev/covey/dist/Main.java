@@ -9,20 +9,16 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Set;
 
 /** The program. */
 public final class Main {
-
-    private static final Set<String> SERVING = Set.of("server", "store");
 
     private Main() {}
 
     /** Runs one command and ends with its exit code. */
     public static void main(String[] arguments) {
         // A service's log says what happens; a person at a terminal reads only what is wrong.
-        if (!Collections.disjoint(Arrays.asList(arguments), SERVING)) {
+        if (Arrays.asList(arguments).contains("server")) {
             System.setProperty(Logging.LEVEL, "INFO");
         }
         boolean training = arguments.length == 0 && System.getenv("COVEY_TRAIN") != null;

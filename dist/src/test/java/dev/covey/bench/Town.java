@@ -7,6 +7,7 @@ import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Lab;
 import dev.covey.dist.lab.Running;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.task.Tasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -87,7 +88,7 @@ final class Town implements AutoCloseable {
             if (System.nanoTime() - began > BOUND.toNanos()) {
                 throw new IllegalStateException("Expected it to be so within " + BOUND);
             }
-            Load.pause(5);
+            Tasks.pause(Duration.ofMillis(5));
         }
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * What happened to one key at one revision.
  *
  * @param current the version that was put, or {@link KeyValue#deleted}
- * @param previous the version before, if there was one and it is not compacted
+ * @param previous the version before, if there was one
  */
 public record Event(Kind kind, KeyValue current, @Nullable KeyValue previous) {
 

@@ -1,24 +1,43 @@
 package dev.covey.kv;
 
+import java.util.zip.CRC32C;
+
 /**
  * One version of one key.
  *
- * @param createRevision the revision that made the key, after its last deletion
+ * @param createRevision the revision that created the key
  * @param modRevision the revision that wrote this version
- * @param version 1 for the put that made the key, one more with each put
- * @param lease the client lease that the key hangs on; 0 for none
+ * @param version 1 for the put that created the key, one more with each put
  */
 public record KeyValue(
-        Bytes key, Bytes value, long createRevision, long modRevision, long version, long lease) {
+        Bytes key, Bytes value, long createRevision, long modRevision, long version) {
+
+    private static final int OBJECT_BYTES = 128;
+
+    /** Returns what the event of a deletion carries: the key and the revision. */
+    public static KeyValue deleted(Bytes key, long revision) {
+        return new KeyValue(key, Bytes.EMPTY, 0, revision, 0);
+    }
+
+    /** Returns the CRC-32C of a key and its value. */
+    public static int checksum(Bytes key, Bytes value) {
+        CRC32C crc = new CRC32C();
+        crc.update(key.shared());
+        crc.update(value.shared());
+        return (int) crc.getValue();
+    }
+
+    long heapBytes() {
+        return (long) OBJECT_BYTES + key.length() + value.length();
+    }
+
+    long hash() {
+        return modRevision * Integer.toUnsignedLong(checksum(key, value));
+    }
 
     /** Key, revision and length; never the value, which may be secret. */
     @Override
     public String toString() {
         return "%s@%d v%d (%d bytes)".formatted(key, modRevision, version, value.length());
-    }
-
-    /** What the event of a deletion says of its key: no value, no version, only when. */
-    public static KeyValue deleted(Bytes key, long revision) {
-        return new KeyValue(key, Bytes.EMPTY, 0, revision, 0, 0);
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param acme where its masters' public certificate comes from, if it has one
  * @param remote how it is asked, if it is linked; everything else is on its own masters then
  * @param elastic what it consists of, if it is elastic
+ * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
  */
 public record ClusterSpec(
         boolean self,
@@ -31,12 +33,18 @@ public record ClusterSpec(
         Optional<StableAddress> address,
         Optional<AcmeSettings> acme,
         Optional<RemoteCluster> remote,
-        Optional<ElasticSpec> elastic)
+        Optional<ElasticSpec> elastic,
+        Optional<Long> electionTimeoutMillis)
         implements Spec {
+
+    /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
+    public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     public ClusterSpec {
         Check.text("profileTitle", profileTitle, 0, 63);
         Check.text("supportUrl", supportUrl, 0, 255);
+        electionTimeoutMillis.ifPresent(
+                millis -> Check.range("electionTimeoutMillis", millis, 500, 30_000));
         firewallPorts = List.copyOf(firewallPorts);
         Check.most("firewallPorts", firewallPorts.size(), 64);
         Check.that(
@@ -78,11 +86,12 @@ public record ClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 remote,
-                elastic);
+                elastic,
+                Optional.empty());
     }
 
-    /** The same under another title, and with help elsewhere. */
-    public ClusterSpec titled(String title, String url) {
+    /** The same with the settings that {@code covey cluster update} changes. */
+    public ClusterSpec withSettings(String title, String url, Optional<Long> timeoutMillis) {
         return new ClusterSpec(
                 self,
                 title,
@@ -94,7 +103,13 @@ public record ClusterSpec(
                 address,
                 acme,
                 remote,
-                elastic);
+                elastic,
+                timeoutMillis);
+    }
+
+    /** Returns how long the leader may be silent before the other masters elect a new one. */
+    public Duration electionTimeout() {
+        return electionTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_ELECTION_TIMEOUT);
     }
 
     /** The same, saved otherwise. */
@@ -144,7 +159,8 @@ public record ClusterSpec(
                 reached,
                 certified,
                 remote,
-                elastic);
+                elastic,
+                electionTimeoutMillis);
     }
 
     /** Where it is reached whichever master is active. */

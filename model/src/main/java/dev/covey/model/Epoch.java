@@ -5,7 +5,7 @@ package dev.covey.model;
  * of a controller carries it; lower ones are refused.
  *
  * @param incarnation rises with every restore, forced recovery and promotion; from 1
- * @param term of the Raft group; from 1
+ * @param term rises with each claim and is at least the Raft term; from 1
  */
 public record Epoch(long incarnation, long term) implements Comparable<Epoch> {
 

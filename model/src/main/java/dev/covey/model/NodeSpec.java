@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -188,5 +189,17 @@ public record NodeSpec(
                 availability,
                 coefficientMilli,
                 Optional.of(seconds).filter(s -> s != 0));
+    }
+
+    /** Returns where other members of the database dial this node, best link first. */
+    public List<Endpoint> peerAddresses() {
+        return links.stream()
+                .sorted(
+                        Comparator.comparingInt(Link::priority)
+                                .reversed()
+                                .thenComparingInt(Link::number))
+                .map(link -> new Endpoint(link.address(), ports.raft()))
+                .distinct()
+                .toList();
     }
 }

@@ -15,8 +15,6 @@ public record Ports(int https, int agents, int raft, int inbound) {
     /** The base of the default ports. */
     public static final int DEFAULT_BASE = 8440;
 
-    private static final int ETCD = 2379;
-    private static final int ETCD_OFFSET = 9;
     private static final int TUNNELS_OFFSET = 7;
 
     public Ports {
@@ -34,17 +32,11 @@ public record Ports(int https, int agents, int raft, int inbound) {
 
     /** All that the node itself may listen on, inbounds aside. */
     public Set<Integer> own() {
-        return Set.of(https, agents, raft, etcd(this));
+        return Set.of(https, agents, raft);
     }
 
     /** UDP: where a worker takes tunnels of networks, base + 7. */
     public static int tunnels(Ports of) {
         return of.https() - 3 + TUNNELS_OFFSET;
-    }
-
-    /** The etcd protocol, on masters: etcd's own port beside the default ports, else base + 9. */
-    public static int etcd(Ports of) {
-        int base = of.https() - 3;
-        return base == DEFAULT_BASE ? ETCD : base + ETCD_OFFSET;
     }
 }

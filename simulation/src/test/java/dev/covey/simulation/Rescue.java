@@ -1,7 +1,7 @@
 package dev.covey.simulation;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.machine.State;
+import dev.covey.kv.KeySpace;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.master.recovery.NewEpoch;
 import dev.covey.master.rows.Recovery;
@@ -11,7 +11,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.KeySpaceView;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public final class Rescue {
 
     private final World world;
     private final Ids ids;
-    private @Nullable State saved;
+    private @Nullable KeySpace saved;
 
     Rescue(World world, Ids ids) {
         this.world = world;
@@ -48,11 +49,11 @@ public final class Rescue {
         goOn(survivor, Objects.requireNonNull(saved), "backup_restored");
     }
 
-    private State state(String master) {
+    private KeySpace state(String master) {
         return world.group().cluster().state(master);
     }
 
-    private void goOn(Machine survivor, State old, String event) {
+    private void goOn(Machine survivor, KeySpace old, String event) {
         survivor.kill();
         Recovery recovery = recovery(survivor, old);
         NewEpoch epoch = new NewEpoch(recovery, "story", event, "what was there", ids);
@@ -60,28 +61,22 @@ public final class Rescue {
         survivor.start();
     }
 
-    private static Recovery recovery(Machine survivor, State old) {
+    private static Recovery recovery(Machine survivor, KeySpace old) {
         List<Recovery.Lost> lost =
-                new Resources(new MachineView(old))
+                new Resources(new KeySpaceView(old))
                         .list(Type.NODE).stream()
                                 .filter(node -> node.spec().mayVote())
                                 .filter(node -> !node.id().equals(survivor.name()))
                                 .map(Rescue::lost)
                                 .toList();
         return new Recovery(
-                old.control().incarnation() + 1,
+                Incarnation.of(old) + 1,
                 survivor.clock().instant(),
                 "root@" + survivor.name(),
                 survivor.name(),
                 survivor.name(),
                 lost,
-                new Recovery.Had(
-                        0,
-                        List.of(),
-                        List.of(),
-                        0,
-                        old.system().revision(),
-                        old.user().revision()));
+                new Recovery.Had(old.revision(), old.revision()));
     }
 
     private static Recovery.Lost lost(Resource<NodeSpec, NodeStatus> node) {
@@ -97,8 +92,7 @@ public final class Rescue {
         List<LostChange> changes =
                 LostChange.of(
                         state(master)
-                                .system()
-                                .commitsAfter(recovery.had().system(), KeyRange.all(), MOST));
+                                .commitsAfter(recovery.had().committed(), KeyRange.all(), MOST));
         changes.forEach(
                 change ->
                         world.chronicle()

@@ -194,7 +194,7 @@ public final class Simulation {
     public void startNode(String name) {
         Resources resources = new Resources(store().view());
         Optional<String> active = world.group().leader();
-        Masters list = MasterList.signed(MasterList.of(resources, active, 0), Papers::sign);
+        Masters list = MasterList.signed(MasterList.of(resources, active), Papers::sign);
         machine(name).disk().shelf("masters").write(MastersList.text(list));
         machine(name).start();
     }

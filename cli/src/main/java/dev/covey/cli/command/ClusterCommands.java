@@ -311,9 +311,19 @@ public final class ClusterCommands {
                             names = "--support-url",
                             paramLabel = "URL",
                             description = "Where users find help.")
-                    @Nullable String supportUrl) {
+                    @Nullable String supportUrl,
+            @Option(
+                            names = "--election-timeout",
+                            paramLabel = "TIME",
+                            description =
+                                    "How long the active master may be silent before another takes"
+                                            + " over: up to 30s (default 2s).")
+                    @Nullable String electionTimeout) {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
+        if (electionTimeout != null) {
+            body.put("electionTimeoutMillis", Api.span(electionTimeout).toMillis());
+        }
         ObjectNode rollout = elastic.rollout(null, null);
         if (!rollout.isEmpty()) {
             body.set("rollout", rollout);

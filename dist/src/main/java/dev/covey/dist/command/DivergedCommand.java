@@ -55,7 +55,7 @@ final class DivergedCommand implements Runnable {
         NodeFile node = Nodes.need(directory);
         Reach.Parting parting = new Parted(directory, clock).find(node.nodeId());
         try (DirectoryLock _ = lock(directory)) {
-            show(parting, Divergence.of(directory.store(), parting));
+            show(parting, Divergence.of(directory.store(), node.nodeId(), parting.had()));
         }
     }
 
@@ -98,8 +98,7 @@ final class DivergedCommand implements Runnable {
                                     parting.at().truncatedTo(ChronoUnit.SECONDS),
                                     divergence.exact()
                                             ? "Only here is this"
-                                            : "Only here is at most this, with some that the"
-                                                    + " cluster may have"));
+                                            : "This may be only here; deletions can be missing"));
         }
         output.list(answer, CHANGES, "Nothing: the cluster has all that this master has.");
         if (!output.machine()) {

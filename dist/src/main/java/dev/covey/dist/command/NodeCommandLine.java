@@ -1,6 +1,5 @@
 package dev.covey.dist.command;
 
-import dev.covey.dist.store.StoreCommand;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -16,7 +15,6 @@ public final class NodeCommandLine {
         commands.put("create", () -> new CommandLine(new CreateCommand()));
         commands.put("join", () -> new CommandLine(new JoinCommand()));
         commands.put("server", () -> new CommandLine(new ServerCommand()));
-        commands.put("store", () -> new CommandLine(new StoreCommand()));
         commands.computeIfPresent("quorum", (_, masters) -> () -> quorum(masters.get()));
         commands.computeIfPresent(
                 "backup", (_, backups) -> () -> backups.get().addSubcommand(new RestoreCommand()));

@@ -33,16 +33,28 @@ final class Nodes {
 
     /** Runs the node here until the process is told to end; {@code whenReady} is called once. */
     static void run(DataDirectory directory, Runnable whenReady) {
+        run(directory, whenReady, directory::stopDatabase);
+    }
+
+    /** Like {@link #run}, but etcd outlives this process for a restart to adopt. */
+    static void runRestartable(DataDirectory directory, Runnable whenReady) {
+        run(directory, whenReady, () -> {});
+    }
+
+    private static void run(DataDirectory directory, Runnable whenReady, Runnable afterwards) {
         NodeFile file = need(directory);
         if (file.mayVote()) {
             NodePlan.check(Preflight.room(directory.root()));
         }
         AtExit exit = new AtExit(LONGEST_END);
-        try (DirectoryLock _ = directory.lock();
-                RunningNode node = start(directory, file);
-                OtherClusters _ =
-                        file.witness() ? OtherClusters.start(directory, Home.find()) : null) {
-            node.serve(whenReady, exit.told());
+        try (DirectoryLock _ = directory.lock()) {
+            try (RunningNode node = start(directory, file);
+                    OtherClusters _ =
+                            file.witness() ? OtherClusters.start(directory, Home.find()) : null) {
+                node.serve(whenReady, exit.told());
+            } finally {
+                afterwards.run();
+            }
         } finally {
             exit.done();
         }

@@ -17,9 +17,9 @@ import dev.covey.dist.recovery.Survey;
 import dev.covey.dist.service.Background;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.raft.recovery.Survivor;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
+import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -138,7 +138,7 @@ class RecoverCommand implements Runnable {
         try (DirectoryLock _ = directory.lock()) {
             Succession succession = new Succession(directory);
             succession.finish();
-            Survivor survivor = survey.survivor();
+            OfflineStore.Contents survivor = survey.survivor();
             RecoveryPlan plan = survey.read(survivor);
             judge(plan);
             Path kept = succession.begin(plan, survivor, clock.instant(), Ids.secure());

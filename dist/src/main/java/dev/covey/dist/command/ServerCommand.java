@@ -43,7 +43,7 @@ final class ServerCommand implements Runnable {
         Nodes.need(directory);
         directory.lock().close(); // refuses while a node runs from it
         options.change(directory);
-        Nodes.run(directory, () -> ready(directory));
+        Nodes.runRestartable(directory, () -> ready(directory));
     }
 
     /** False if the process was told to end before it was given a join string. */

@@ -4,6 +4,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.StoreDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 public final class DataDirectory {
 
     /** The format that this version reads and writes. */
-    public static final int FORMAT = 1;
+    public static final int FORMAT = 2;
 
     private static final String OTHERS = "others";
 
@@ -181,6 +183,7 @@ public final class DataDirectory {
 
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
     public Path moveAside() {
+        stopDatabase();
         String cluster = node().map(n -> n.clusterId().substring(0, 8)).orElse("unknown");
         return io(
                 "move the data directory aside",
@@ -218,9 +221,15 @@ public final class DataDirectory {
             throw new ProblemException(
                     new Problem.Conflict(
                             "data_directory_format",
-                            "Expected %s to have format %d, but it has format '%s'. Run the version"
-                                            .formatted(root, FORMAT, found)
-                                    + " of Covey that wrote it, or choose another --data-dir."));
+                            "Expected %s to have format %d, but it has format '%s'%s. Run the version of Covey that wrote it, or choose another --data-dir."
+                                    .formatted(
+                                            root,
+                                            FORMAT,
+                                            found,
+                                            found.equals("1")
+                                                    ? ", from before the database was etcd, which"
+                                                            + " cannot be converted"
+                                                    : "")));
         }
     }
 
@@ -303,8 +312,14 @@ public final class DataDirectory {
         return DirectoryLock.holder(root.resolve("lock"));
     }
 
+    /** Stops the etcd process that the node has left running, if there is one. */
+    public void stopDatabase() {
+        EtcdProcess.stop(new StoreDirectory(store()));
+    }
+
     /** Deletes what only masters have beside their keys: the database, and the way to the API. */
     public void eraseMaster() {
+        stopDatabase();
         erase(store());
         erase(root.resolve("package"));
         SecretFile.delete(local());
@@ -314,6 +329,7 @@ public final class DataDirectory {
 
     /** Deletes all that is here. For a directory that was just made and whose making failed. */
     public void erase() {
+        stopDatabase();
         erase(root);
     }
 

@@ -5,8 +5,8 @@ import dev.covey.dist.contact.Parted;
 import dev.covey.dist.contact.Reach;
 import dev.covey.model.Problem;
 import dev.covey.model.Type;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.store.EtcdStore;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -22,17 +22,17 @@ final class EpochWatch implements Runnable {
     private static final Duration LOOK = Duration.ofSeconds(10);
 
     private final Surroundings around;
-    private final RaftStore store;
+    private final EtcdStore store;
     private final Consumer<Problem> end;
 
-    private EpochWatch(Surroundings around, RaftStore store, Consumer<Problem> end) {
+    private EpochWatch(Surroundings around, EtcdStore store, Consumer<Problem> end) {
         this.around = around;
         this.store = store;
         this.end = end;
     }
 
     /** Looks at once and again until the node's tasks end. */
-    static void start(Surroundings around, RaftStore store, Consumer<Problem> end) {
+    static void start(Surroundings around, EtcdStore store, Consumer<Problem> end) {
         around.tasks().every(LOOK, new EpochWatch(around, store, end));
     }
 

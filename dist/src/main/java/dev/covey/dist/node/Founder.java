@@ -5,10 +5,11 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.password.Passwords;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.store.EtcdStore;
 import java.time.Duration;
+import java.util.List;
 
 /** Fills the database of a new cluster, once. Blocks. */
 final class Founder {
@@ -18,9 +19,9 @@ final class Founder {
     private static final int LONGEST_PASSWORD = 1024;
 
     private final Surroundings around;
-    private final RaftStore store;
+    private final EtcdStore store;
 
-    Founder(Surroundings around, RaftStore store) {
+    Founder(Surroundings around, EtcdStore store) {
         this.around = around;
         this.store = store;
     }
@@ -49,7 +50,10 @@ final class Founder {
 
     private boolean isAlone() {
         String self = around.node().nodeId();
-        return store.quorum().view().members().stream().allMatch(m -> m.node().equals(self));
+        return store.quorum().view().members().stream()
+                .map(m -> m.node())
+                .toList()
+                .equals(List.of(self));
     }
 
     private boolean founded() {

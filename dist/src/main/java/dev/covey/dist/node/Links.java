@@ -9,7 +9,6 @@ import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrust;
 import dev.covey.pki.tls.Tls;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.raft.peer.AddressBook;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.client.Dialer;
 import dev.covey.wire.client.GrpcDialer;
@@ -92,8 +91,6 @@ final class Links implements Dialer, AutoCloseable {
         String id = master.getId();
         Carrier carrier = carriers.computeIfAbsent(id, this::carrier);
         carrier.follow(MastersList.addresses(master));
-        at(carrier, Door.GROUP)
-                .ifPresent(address -> AddressBook.shared().detour(id, List.of(address)));
     }
 
     private Carrier carrier(String master) {
@@ -108,7 +105,7 @@ final class Links implements Dialer, AutoCloseable {
     }
 
     private void drop(String master) {
-        AddressBook.shared().detour(master, List.of());
+
         Optional.ofNullable(carriers.remove(master)).ifPresent(Carrier::close);
     }
 
@@ -123,9 +120,12 @@ final class Links implements Dialer, AutoCloseable {
 
     /** Where to dial a door of a master that has this address. */
     Endpoint to(String master, Door door, Endpoint own) {
-        return Optional.ofNullable(carriers.get(master))
-                .flatMap(carrier -> at(carrier, door))
-                .orElse(own);
+        return proxy(master, door).orElse(own);
+    }
+
+    /** Returns the local port that leads to a door of a master, if that has several links. */
+    Optional<Endpoint> proxy(String master, Door door) {
+        return Optional.ofNullable(carriers.get(master)).flatMap(carrier -> at(carrier, door));
     }
 
     @Override

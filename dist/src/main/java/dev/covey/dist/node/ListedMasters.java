@@ -18,10 +18,11 @@ final class ListedMasters {
         this.file = file;
     }
 
-    /** Read anew each time: it is asked rarely, by handshakes of members that are not known. */
-    Set<String> ids() {
+    /** Returns the ids if the list is newer than a revision. Reads the file each time. */
+    Set<String> newerThan(long revision) {
         return SecretFile.readText(file, LARGEST)
                 .map(MastersList::parse)
+                .filter(list -> list.getRevision() > revision)
                 .map(
                         list ->
                                 list.getMastersList().stream()

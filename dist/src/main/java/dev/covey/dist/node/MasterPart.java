@@ -53,11 +53,11 @@ import dev.covey.pki.tls.MemberTrust;
 import dev.covey.pki.tls.Tls;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.Tokens;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.store.EtcdStore;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.link.Door;
 import dev.covey.wire.link.LinkHost;
@@ -104,7 +104,6 @@ final class MasterPart implements MemberPart {
     private final Errands errands;
     private final GrpcReception agents;
     private final MasterApi api;
-    private final EtcdPart etcd;
     private final Provisioning provisioning;
     private final OwnAddresses addresses;
     private final ZoneServer zone;
@@ -129,8 +128,8 @@ final class MasterPart implements MemberPart {
         this.links = links;
         NodeFile node = around.node();
         Identity identity = around.identity();
-        storePart = closing.add(new StorePart(around));
-        RaftStore store = storePart.store();
+        storePart = closing.add(new StorePart(around, links));
+        EtcdStore store = storePart.store();
         time = new ClusterTime(around.clock());
         keys =
                 new Keys(
@@ -169,7 +168,6 @@ final class MasterPart implements MemberPart {
         new LocalAccess(around).write(token);
         Optional<Path> socket = Optional.of(around.directory().apiSocket());
         api = closing.add(new MasterApi(apiPorts(token), listen(), socket));
-        etcd = closing.add(new EtcdPart(around, storePart, server));
         around.tasks().every(RENEWAL_LOOK, identity::renewOwn);
         around.tasks().every(NAMES_LOOK, this::follow);
         around.tasks().every(Members.LOOK, this::sendAway);
@@ -184,7 +182,7 @@ final class MasterPart implements MemberPart {
     }
 
     private Seat seat(String token) {
-        RaftStore store = storePart.store();
+        EtcdStore store = storePart.store();
         OwnApi own = new OwnApi(around, token);
         var parcels = new Parcels(errands, new Steps(commands()), around.images().blobs());
         return new Seat(
@@ -243,7 +241,7 @@ final class MasterPart implements MemberPart {
     }
 
     private SwapJob.Ports swaps() {
-        RaftStore store = storePart.store();
+        EtcdStore store = storePart.store();
         return new SwapJob.Ports(
                 commands(), store.quorum(), telemetry, around.clock(), Tasks::pause);
     }
@@ -296,7 +294,7 @@ final class MasterPart implements MemberPart {
     }
 
     private ApiPorts apiPorts(String token) {
-        RaftStore store = storePart.store();
+        EtcdStore store = storePart.store();
         NodeFile node = around.node();
         return new ApiPorts(
                 node.nodeId(),
@@ -343,10 +341,9 @@ final class MasterPart implements MemberPart {
     }
 
     private byte[] masters(Resources resources) {
-        RaftStore store = storePart.store();
+        EtcdStore store = storePart.store();
         var leader = store.leadership().standing().leader();
-        long term = store.quorum().view().term();
-        var list = MasterList.signed(MasterList.of(resources, leader, term), keys::sign);
+        var list = MasterList.signed(MasterList.of(resources, leader), keys::sign);
         return MastersList.text(list).getBytes(StandardCharsets.UTF_8);
     }
 
@@ -380,7 +377,7 @@ final class MasterPart implements MemberPart {
     }
 
     @Override
-    public RaftStore store() {
+    public EtcdStore store() {
         return storePart.store();
     }
 
@@ -390,7 +387,6 @@ final class MasterPart implements MemberPart {
         around.images().release();
         provisioning.stop();
         SecretFile.delete(around.directory().local());
-        etcd.close();
         api.close();
         zone.close();
         agents.close();

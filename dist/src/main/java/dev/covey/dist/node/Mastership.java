@@ -5,8 +5,8 @@ import dev.covey.dist.preflight.Preflight;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Role;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +31,6 @@ final class Mastership implements AutoCloseable {
     /** Between attempts to become a master. */
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
-    /** How long a member that was taken out of the group may hear why before it ends. */
-    private static final Duration EXPLAINED_WITHIN = Duration.ofMinutes(1);
-
-    private static final Set<String> TAKEN_OUT = Set.of("store_ended", "removed");
-
     /** What the active master has said last. */
     private enum Calling {
         UNKNOWN,
@@ -49,7 +42,7 @@ final class Mastership implements AutoCloseable {
     private final Links links;
     private final Path home;
     private final Consumer<Problem> end;
-    private final AtomicReference<@Nullable Problem> takenOut = new AtomicReference<>();
+
     private volatile Calling calling = Calling.UNKNOWN;
     private volatile Consumer<List<String>> trouble = _ -> {};
     private Surroundings around;
@@ -57,8 +50,7 @@ final class Mastership implements AutoCloseable {
     private Optional<MemberPart> part = Optional.empty();
     private Optional<Probes> probes = Optional.empty();
     private Optional<Tasks> tasks = Optional.empty();
-    private long takenOutAt;
-    private long waitsSince;
+
     private long notBefore;
 
     /**
@@ -72,7 +64,7 @@ final class Mastership implements AutoCloseable {
         this.home = home;
         this.end = end;
         this.notBefore = around.clock().nanos();
-        this.waitsSince = notBefore;
+
         if (around.node().mayVote()) {
             start();
         } else {
@@ -114,44 +106,11 @@ final class Mastership implements AutoCloseable {
             }
         } else if (calling == Calling.WORKER && around.node().master()) {
             standDown();
-        } else {
-            explain();
-            settle();
-        }
-    }
-
-    /**
-     * Who is left over by a change of members, but waits for one that is gone, starts its database
-     * again: that finishes the change.
-     */
-    private void settle() {
-        long now = around.clock().nanos();
-        if (!store().orElseThrow().quorum().view().isLeftWaiting()) {
-            waitsSince = now;
-        } else if (now - waitsSince > AGAIN.toNanos()) {
-            LOG.warn("the other master left half-way: the database starts again without it");
-            waitsSince = now;
-            stop();
-            start();
         }
     }
 
     private boolean isDue() {
         return around.clock().nanos() - notBefore >= 0;
-    }
-
-    /** Who is taken out without becoming a worker cannot go on. */
-    private void explain() {
-        Problem why = takenOut.get();
-        if (why == null) {
-            return;
-        }
-        long now = around.clock().nanos();
-        if (takenOutAt == 0) {
-            takenOutAt = now;
-        } else if (now - takenOutAt > EXPLAINED_WITHIN.toNanos()) {
-            end.accept(why);
-        }
     }
 
     private void standUp() {
@@ -204,12 +163,11 @@ final class Mastership implements AutoCloseable {
     }
 
     private void start() {
-        takenOut.set(null);
-        takenOutAt = 0;
+
         Tasks own = new Tasks("master");
         try {
             MemberPart started = member(around.with(around.node(), own));
-            CompletionStage<Void> _ = started.store().ended().thenAccept(this::ended);
+            CompletionStage<Void> _ = started.store().ended().thenAccept(end);
             EpochWatch.start(around.with(around.node(), own), started.store(), end);
             part = Optional.of(started);
             tasks = Optional.of(own);
@@ -220,15 +178,7 @@ final class Mastership implements AutoCloseable {
     }
 
     private MemberPart member(Surroundings of) {
-        return of.node().witness() ? new StorePart(of) : MasterPart.start(of, links, home);
-    }
-
-    private void ended(Problem why) {
-        if (TAKEN_OUT.contains(why.code())) {
-            takenOut.set(why);
-        } else {
-            end.accept(why);
-        }
+        return of.node().witness() ? new StorePart(of, links) : MasterPart.start(of, links, home);
     }
 
     private void stop() {
@@ -239,7 +189,7 @@ final class Mastership implements AutoCloseable {
     }
 
     /** The database, if this node holds it. */
-    Optional<RaftStore> store() {
+    Optional<EtcdStore> store() {
         return part.map(MemberPart::store);
     }
 

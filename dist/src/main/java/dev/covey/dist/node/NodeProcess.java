@@ -5,10 +5,10 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
+import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -88,12 +88,17 @@ final class NodeProcess implements RunningNode {
         return mastership.store().map(NodeProcess::led).orElse(true);
     }
 
-    private static boolean led(RaftStore store) {
+    private static boolean led(EtcdStore store) {
         return store.leadership().standing().leader().isPresent();
     }
 
     private String missing() {
-        return isLed() ? agent.why() : "no master leads: is a majority of the masters running?";
+        return isLed()
+                ? agent.why()
+                : mastership
+                        .store()
+                        .flatMap(EtcdStore::trouble)
+                        .orElse("no master leads: is a majority of the masters running?");
     }
 
     private void look() {
@@ -107,6 +112,7 @@ final class NodeProcess implements RunningNode {
     @Override
     public void close() {
         SecretFile.delete(around.directory().ready());
+        mastership.store().ifPresent(EtcdStore::resign);
         mastership.closeProbes();
         agent.close();
         mastership.close();

@@ -6,8 +6,8 @@ import dev.covey.master.backup.BackupJob;
 import dev.covey.master.backup.Places;
 import dev.covey.master.backup.archive.Archive;
 import dev.covey.master.command.Seals;
-import dev.covey.raft.RaftStore;
 import dev.covey.runtime.store.View;
+import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
 
 /**
@@ -15,7 +15,7 @@ import java.time.InstantSource;
  *
  * @param time of the cluster
  */
-record Saving(Surroundings around, RaftStore store, InstantSource time) {
+record Saving(Surroundings around, EtcdStore store, InstantSource time) {
 
     BackupJob job(Seals seals) {
         return new BackupJob(
@@ -31,13 +31,12 @@ record Saving(Surroundings around, RaftStore store, InstantSource time) {
     private Archive contents() {
         NodeFile node = around.node();
         Identity identity = around.identity();
-        long entry = store.quorum().view().committed();
-        View _ = store.confirmedView().toCompletableFuture().join();
+
+        View view = store.confirmedView().toCompletableFuture().join();
         return new Archive(
-                new Archive.Origin(
-                        node.clusterId(), node.nodeId(), entry, time.instant(), Version.text()),
+                new Archive.Origin(node.clusterId(), node.nodeId(), time.instant(), Version.text()),
                 identity.authorities(),
                 identity.masterKeys(),
-                store.view().state());
+                view.keys());
     }
 }

@@ -1,96 +1,95 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.program.Home;
+import dev.covey.model.ClusterSpec;
 import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.pki.Digest;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.LiveKeys;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrust;
 import dev.covey.pki.tls.Peer;
+import dev.covey.pki.tls.Tls;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.PeerName;
-import dev.covey.raft.RaftConfig;
-import dev.covey.raft.RaftStore;
-import dev.covey.raft.peer.MemberTls;
-import dev.covey.raft.server.Birth;
-import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.store.EtcdStore;
+import dev.covey.store.StoreConfig;
+import dev.covey.store.peer.PeerDirectory;
+import dev.covey.wire.link.Door;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLContext;
 
-/**
- * A member's copy of the database, and what it says of who is a member. That is all that a witness
- * runs beside its agent.
- */
+/** Connects the database to a node's identity and links. A witness runs only this and its agent. */
 final class StorePart implements MemberPart {
 
-    private final RaftStore store;
+    private final Links links;
+    private final ListedMasters listed;
+    private final Decoded decoded = new Decoded();
     private final Members members;
-    private volatile @Nullable RaftStore started;
+    private final SSLContext tls;
+    private final EtcdStore store;
 
-    StorePart(Surroundings around) {
+    StorePart(Surroundings around, Links links) {
         NodeFile node = around.node();
-        Identity identity = around.identity();
-        Clock clock = around.clock();
-        ListedMasters listedMasters = new ListedMasters(around.directory().masters());
-        this.members =
-                new Members(
-                        () -> Optional.ofNullable(started).map(RaftStore::view),
-                        listedMasters::ids,
-                        id ->
-                                Optional.ofNullable(started)
-                                        .filter(store -> store.isMemberAhead(id))
-                                        .isPresent());
-        Endpoint listen = new Endpoint(node.listen(), node.ports().raft());
-        Birth birth =
-                node.founder()
-                        ? new Birth.Found(List.of(PeerSpec.of(node.nodeId(), own(node))))
-                        : new Birth.Join();
-        // By its key, too: after a restore the machine that it was made for is somebody else.
-        MemberPolicy policy = new OrSelf(identity);
-        MemberTrust trust =
-                new MemberTrust(
-                        identity::authorities,
-                        policy,
-                        ExpectedPeer.any(),
-                        TrustEvents.none(),
-                        clock);
-        MemberTls tls =
-                new MemberTls(
-                        new LiveKeys(identity.member()),
-                        trust,
-                        certificate -> PeerName.of(certificate).map(PeerName::id));
-        this.store =
-                RaftStore.start(
-                        new RaftConfig(
-                                node.clusterId(),
-                                node.nodeId(),
-                                listen,
-                                around.directory().store(),
-                                birth,
-                                RaftConfig.Habits.usual(id -> listedMasters.ids().contains(id))
-                                        .led(id -> mayLead(node, id))),
-                        tls,
-                        clock);
-        this.started = store;
-        around.tasks().every(Members.LOOK, () -> store.sendAway(members::isGone));
+        this.links = links;
+        listed = new ListedMasters(around.directory().masters());
+        members = new Members(() -> store().view(), this::isVouchedFor);
+        tls =
+                Tls.context(
+                        new LiveKeys(around.identity().member()),
+                        new MemberTrust(
+                                around.identity()::authorities,
+                                new Peers(),
+                                ExpectedPeer.any(),
+                                TrustEvents.none(),
+                                around.clock()));
+        StoreConfig config =
+                new StoreConfig(
+                        node.nodeId(),
+                        mode(node),
+                        new Endpoint(node.listen(), node.ports().raft()),
+                        around.directory().store(),
+                        Home.etcd(),
+                        view ->
+                                new Resources(view, decoded)
+                                        .get(Type.CLUSTER, node.clusterId())
+                                        .map(cluster -> cluster.spec().electionTimeout())
+                                        .orElse(ClusterSpec.DEFAULT_ELECTION_TIMEOUT));
+        try (Closing closing = new Closing()) {
+            store = closing.add(new EtcdStore(config, new Peers(), around.clock(), around.ids()));
+            store.start();
+            closing.keep();
+        }
     }
 
-    /** The members, and this node itself, which its own database may not know yet. */
-    private final class OrSelf implements MemberPolicy {
-        private final Identity identity;
-
-        OrSelf(Identity identity) {
-            this.identity = identity;
+    /** A founder that has lost its files must not begin a second database beside other masters. */
+    private StoreConfig.Mode mode(NodeFile node) {
+        if (node.witness()) {
+            return StoreConfig.Mode.WITNESS;
         }
+        boolean alone = listed.newerThan(0).stream().allMatch(node.nodeId()::equals);
+        return node.founder() && alone ? StoreConfig.Mode.FOUNDER : StoreConfig.Mode.MASTER;
+    }
 
+    private boolean isVouchedFor(String node) {
+        return store.isMember(node) || listed.newerThan(store.view().revision()).contains(node);
+    }
+
+    private Optional<NodeSpec> spec(String node) {
+        return new Resources(store.view(), decoded).get(Type.NODE, node).map(Resource::spec);
+    }
+
+    /** Admits masters and witnesses to the members' port, and no worker. */
+    private final class Peers implements PeerDirectory, MemberPolicy {
         @Override
         public Verdict judge(Peer peer) {
-            return Digest.same(peer.keyPin(), identity.current().key().pin())
-                    ? MemberPolicy.allowed()
+            return isRemoved(peer.name().id())
+                    ? MemberPolicy.denied("node " + peer.name().id() + " is no master or witness")
                     : members.judge(peer);
         }
 
@@ -98,29 +97,36 @@ final class StorePart implements MemberPart {
         public boolean pins(Peer peer) {
             return members.pins(peer);
         }
+
+        @Override
+        public SSLContext tls() {
+            return tls;
+        }
+
+        @Override
+        public List<Endpoint> addresses(String node) {
+            return spec(node).map(NodeSpec::peerAddresses).orElse(List.of());
+        }
+
+        @Override
+        public Optional<Endpoint> proxy(String node) {
+            return links.proxy(node, Door.GROUP);
+        }
+
+        @Override
+        public boolean isRemoved(String node) {
+            return spec(node).filter(NodeSpec::mayVote).isEmpty() && !isVouchedFor(node);
+        }
     }
 
     @Override
-    public RaftStore store() {
+    public EtcdStore store() {
         return store;
-    }
-
-    /** A newcomer's database does not know yet what it is itself. */
-    private boolean mayLead(NodeFile self, String id) {
-        return id.equals(self.nodeId()) ? self.master() : !members.isWitness(id);
     }
 
     /** Who is a member. */
     Members members() {
         return members;
-    }
-
-    private static Endpoint own(NodeFile node) {
-        Link best =
-                node.links().stream()
-                        .reduce((a, b) -> b.priority() > a.priority() ? b : a)
-                        .orElseThrow();
-        return new Endpoint(best.address(), node.ports().raft());
     }
 
     @Override

@@ -14,4 +14,11 @@ public final class Home {
                 .map(Path::of)
                 .orElseGet(() -> Path.of("").toAbsolutePath());
     }
+
+    /**
+     * The database program; tests without a launcher name it in the property {@code covey.etcd}.
+     */
+    public static Path etcd() {
+        return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));
+    }
 }

@@ -3,6 +3,7 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.program.Home;
 import dev.covey.master.backup.archive.Archive;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -10,12 +11,12 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.raft.recovery.Search;
-import dev.covey.raft.recovery.Survivor;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * A copy of the stopped directory of a cluster's only master, which has all that a backup has. What
@@ -30,11 +31,9 @@ public record CopiedDirectory(DataDirectory copy) {
                         .filter(NodeFile::master)
                         .orElseThrow(() -> refused("it holds no master. Name a copy of one's"));
         try (DirectoryLock _ = copy.lock()) {
-            Survivor survivor = Search.of(copy.store());
-            if (!survivor.isWhole()) {
-                throw refused("its database is damaged: " + String.join("; ", survivor.damage()));
-            }
-            if (!survivor.alone()) {
+            OfflineStore.Contents survivor =
+                    new OfflineStore(Home.etcd(), node.nodeId()).read(copy.store());
+            if (!survivor.voters().equals(Set.of(node.nodeId()))) {
                 throw refused(
                         "its master was one of several. Put it in the place of the data directory"
                                 + " and run 'covey quorum recover'");
@@ -48,11 +47,10 @@ public record CopiedDirectory(DataDirectory copy) {
                             .load(identity.key(), identity.authorities())
                             .orElseThrow(() -> refused("the masters' keys are missing"));
             Instant changed =
-                    ClusterTime.read(new MachineView(survivor.state())).orElse(Instant.EPOCH);
+                    ClusterTime.read(new KeySpaceView(survivor.keys())).orElse(Instant.EPOCH);
             Archive.Origin origin =
-                    new Archive.Origin(
-                            node.clusterId(), node.nodeId(), survivor.applied(), changed, "");
-            return new Archive(origin, identity.authorities(), keys, survivor.state());
+                    new Archive.Origin(node.clusterId(), node.nodeId(), changed, "");
+            return new Archive(origin, identity.authorities(), keys, survivor.keys());
         }
     }
 

@@ -1,22 +1,24 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.program.Home;
 import dev.covey.kv.Commit;
+import dev.covey.kv.Event;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.machine.SpaceState;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeyValue;
 import dev.covey.master.recovery.LostChange;
-import dev.covey.raft.recovery.Beyond;
-import dev.covey.raft.recovery.Search;
+import dev.covey.master.rows.Recovery;
+import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * What only a master has that was left outside: changes that it wrote, alone or with others, beyond
- * what the survivor had.
+ * The changes that a lost master has beyond what the survivor of a recovery had.
  *
- * @param changes the resources and clients' keys that were written, in their order
- * @param exact whether that is all and nothing more
+ * @param exact false if deletions may be missing, or if the survivor may have some of the changes
  */
 public record Divergence(List<LostChange> changes, boolean exact) {
 
@@ -25,23 +27,28 @@ public record Divergence(List<LostChange> changes, boolean exact) {
         changes = List.copyOf(changes);
     }
 
-    /** Compares a stopped master's store with what the survivor had. */
-    public static Divergence of(Path store, Reach.Parting parting) {
-        Beyond beyond = Search.beyond(store, parting.outline());
-        if (!beyond.apart()) {
+    /** Compares a stopped master's database with what the survivor had. */
+    public static Divergence of(Path store, String node, Recovery.Had had) {
+        long shared = had.committed();
+        KeySpace keys = new OfflineStore(Home.etcd(), node).read(store, shared).keys();
+        if (shared >= keys.floor()) {
             return new Divergence(
-                    LostChange.of(beyond.commits()),
-                    beyond.more() == 0 && beyond.survivor().isWhole());
+                    LostChange.of(keys.commitsAfter(shared, KeyRange.all(), Integer.MAX_VALUE)),
+                    shared == had.last());
         }
-        SpaceState system = beyond.survivor().state().system();
-        SpaceState user = beyond.survivor().state().user();
-        List<Commit> commits = new ArrayList<>(after(system, parting.had().system()));
-        commits.addAll(after(user, parting.had().user()));
-        return new Divergence(LostChange.of(commits), false);
-    }
-
-    private static List<Commit> after(SpaceState space, long revision) {
-        long known = Math.max(revision, space.floor() - 1);
-        return space.commitsAfter(known, KeyRange.all(), Beyond.MOST);
+        // The history is compacted, but each row still says when it was last written.
+        Map<Long, List<Event>> written = new TreeMap<>();
+        for (KeyValue row : keys.list(KeyRange.all())) {
+            if (row.modRevision() > shared) {
+                written.computeIfAbsent(row.modRevision(), _ -> new ArrayList<>())
+                        .add(new Event(Event.Kind.PUT, row, null));
+            }
+        }
+        return new Divergence(
+                LostChange.of(
+                        written.entrySet().stream()
+                                .map(each -> new Commit(each.getKey(), each.getValue()))
+                                .toList()),
+                false);
     }
 }

@@ -1,56 +1,49 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.dist.contact.Reach;
-import dev.covey.raft.recovery.Survivor;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.quorum.LogEnd;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.View;
+import dev.covey.store.OfflineStore;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What this master has.
  *
  * @param quorum whether a majority confirms it
- * @param alone whether it is the only voter of its group, and so needs no other
- * @param end the last entry of its log, acknowledged or not
- * @param committed the last entry that it knows a majority to have; -1 if none
+ * @param voters the node ids of the members that vote, as far as it knows
  * @param changedAt cluster time of the last change that it has
  * @param staleSeconds since when no majority has confirmed it, if a process can tell
  */
 record OwnCopy(
         long incarnation,
         boolean quorum,
-        boolean alone,
-        LogEnd end,
-        long committed,
+        Set<String> voters,
         long revision,
         Optional<Instant> changedAt,
         OptionalLong staleSeconds) {
 
-    /** What a process says that runs. */
-    static OwnCopy of(Reach reach, boolean alone, OptionalLong staleSeconds) {
+    /** What a running process reports. */
+    static OwnCopy of(Reach reach, Set<String> voters, OptionalLong staleSeconds) {
         return new OwnCopy(
                 reach.incarnation(),
                 reach.quorum(),
-                alone,
-                reach.end(),
-                reach.committed(),
+                voters,
                 reach.revision(),
                 reach.changedAt(),
                 staleSeconds);
     }
 
     /** What its disk has. */
-    static OwnCopy of(Survivor survivor, boolean alone) {
-        MachineView view = new MachineView(survivor.state());
+    static OwnCopy of(OfflineStore.Contents disk) {
+        View view = new KeySpaceView(disk.keys());
         return new OwnCopy(
                 view.incarnation(),
                 false,
-                alone || survivor.alone(),
-                survivor.end(),
-                survivor.held(),
+                disk.voters(),
                 view.revision(),
                 ClusterTime.read(view),
                 OptionalLong.empty());

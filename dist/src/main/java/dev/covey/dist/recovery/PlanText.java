@@ -27,9 +27,6 @@ public record PlanText(RecoveryPlan plan, Instant now) {
             new Table(
                     Column.at("MASTER", "/name"),
                     Column.at("ANSWERS", "/answers"),
-                    Column.at("TERM", "/lastTerm"),
-                    Column.at("LAST ENTRY", "/lastIndex"),
-                    Column.at("COMMITTED", "/committed"),
                     Column.at("REVISION", "/revision"),
                     Column.at("LAST CHANGE", "/changed"),
                     Column.at("NO QUORUM FOR", "/staleFor"),
@@ -41,6 +38,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
         document.put("cluster", plan.node().clusterName());
         document.put("epoch", plan.own().incarnation());
         document.put("nextEpoch", plan.next());
+        document.put("possibleLoss", plan.possibleLoss());
         items(document.putArray("items"));
         if (refusal.isPresent()) {
             document.putObject("refusal")
@@ -57,8 +55,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
         ObjectNode self = items.addObject();
         self.put("name", plan.node().name()).put("id", plan.node().nodeId());
         self.put("self", true).put("answers", "is this one");
-        self.put("lastTerm", own.end().term()).put("lastIndex", own.end().index());
-        self.put("committed", own.committed()).put("revision", own.revision());
+        self.put("revision", own.revision());
         time(self, own.changedAt(), own.staleSeconds());
         self.put("plan", "goes on alone");
         for (RecoveryPlan.Other other : plan.others()) {
@@ -72,8 +69,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
         switch (other.heard()) {
             case Heard.Answer(String _, Reach reach, OptionalLong stale) -> {
                 item.put("answers", "yes");
-                item.put("lastTerm", reach.lastTerm()).put("lastIndex", reach.lastIndex());
-                item.put("committed", reach.committed()).put("revision", reach.revision());
+                item.put("revision", reach.revision());
                 time(item, reach.changedAt(), stale);
             }
             case Heard.Silence(String _, String why) -> item.put("answers", "no: " + why);
@@ -113,12 +109,13 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                                 .formatted(plan.node().name())
                         + " majority acknowledged.");
         lines.add(
-                "  - Epoch %d begins; revisions leap, so clients of the store list anew."
+                "  - Epoch %d begins; revisions leap, so API clients list anew."
                         .formatted(plan.next()));
         lines.add(
                 ("  - Left outside for ever: %s. If one comes back, it is refused, keeps its data"
                                 + " and lists what only it has; then it leaves and joins anew.")
-                        .formatted(plan.names()));
+                        .formatted(plan.others().isEmpty() ? "nobody" : plan.names()));
+        lines.add("  - " + plan.possibleLoss());
         lines.add("  - All join strings and console sessions become void: make and log in anew.");
         lines.add("  - Workers and their users go on, and are taken over without a restart.");
         lines.add("  - What was there is kept beside the new database.");

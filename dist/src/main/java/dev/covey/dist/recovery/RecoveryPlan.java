@@ -46,7 +46,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
      * @param acceptLoss whether what a master has that answers may be given up
      */
     public Optional<Problem> refusal(boolean acceptLoss) {
-        Optional<Problem> never = elsewhere().or(this::quorum).or(this::alone);
+        Optional<Problem> never = elsewhere().or(this::quorum);
         return acceptLoss ? never : never.or(this::behind).or(this::enough);
     }
 
@@ -104,14 +104,23 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                                         node.ports().raft())));
     }
 
-    private Optional<Problem> alone() {
-        return own.alone()
-                ? Optional.of(
-                        conflict(
-                                "recovery_needless",
-                                "Expected '%s' to need other masters, but it is the only one that votes. Start it: 'systemctl start covey' or 'covey server'."
-                                        .formatted(node.name())))
-                : Optional.empty();
+    /** Says which acknowledged changes the recovery can lose. */
+    String possibleLoss() {
+        String changes =
+                "changes after revision "
+                        + own.revision()
+                        + own.changedAt()
+                                .map(at -> " (" + at.truncatedTo(ChronoUnit.SECONDS) + ")")
+                                .orElse("");
+        boolean inEveryMajority = own.voters().contains(node.nodeId()) && own.voters().size() <= 2;
+        return inEveryMajority
+                ? "Can be lost: nothing, because every change needed this master. Only if this"
+                        + " directory is an older copy: the "
+                        + changes
+                        + "."
+                : "Can be lost: the "
+                        + changes
+                        + " that the other masters accepted without this one.";
     }
 
     private Optional<Problem> behind() {
@@ -127,31 +136,33 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                              + " there; or give up what only that one has with %s.")
                                                 .formatted(
                                                         node.name(),
-                                                        own.end(),
+                                                        "revision " + own.revision(),
                                                         other.candidate().name(),
-                                                        other.reach().orElseThrow().end(),
+                                                        other.reach().orElseThrow().revision(),
                                                         ACCEPT)));
     }
 
     private boolean hasMore(Reach reach) {
-        return reach.incarnation() == own.incarnation() && reach.end().compareTo(own.end()) > 0;
+        return reach.incarnation() == own.incarnation() && reach.revision() > own.revision();
     }
 
     /** Those that answer may be about to elect one of them. */
     private Optional<Problem> enough() {
-        int members = others.size() + 1;
+        int members = own.voters().size();
+        int self = own.voters().contains(node.nodeId()) ? 1 : 0;
         List<String> there =
                 others.stream()
                         .filter(other -> other.reach().isPresent())
+                        .filter(other -> own.voters().contains(other.candidate().id()))
                         .map(other -> "'" + other.candidate().name() + "'")
                         .toList();
-        return there.size() + 1 > members / 2
+        return !there.isEmpty() && there.size() + self > members / 2
                 ? Optional.of(
                         conflict(
                                 "quorum_possible",
                                 "Expected most masters to be lost, but %s of %d are there: this one, %s. Let them find each other (port %d must be open between them); or give the others up with %s."
                                         .formatted(
-                                                there.size() + 1,
+                                                there.size() + self,
                                                 members,
                                                 String.join(", ", there),
                                                 node.ports().raft(),

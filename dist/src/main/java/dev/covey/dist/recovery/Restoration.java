@@ -3,17 +3,14 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.kv.machine.Machine;
-import dev.covey.kv.machine.State;
+import dev.covey.dist.program.Home;
+import dev.covey.kv.KeySpace;
 import dev.covey.master.backup.archive.Archive;
 import dev.covey.master.recovery.NewEpoch;
 import dev.covey.master.rows.Recovery;
-import dev.covey.model.Endpoint;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.ca.CertificateOrder;
@@ -21,13 +18,12 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.raft.server.Seed;
 import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.MachineView;
-import java.io.IOException;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.store.OfflineStore;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -51,24 +47,10 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                     resources(archive.state()).need(Type.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
-            State state = state(archive, node, key.pin());
-            NodeSpec spec = resources(state).need(Type.NODE, node.nodeId()).spec();
-            Endpoint door = new Endpoint(spec.address(), spec.ports().raft());
-            Seed.plant(
-                    directory.store(),
-                    node.clusterId(),
-                    node.nodeId(),
-                    List.of(PeerSpec.of(node.nodeId(), door)),
-                    state);
+            KeySpace state = state(archive, node, key.pin());
+            new OfflineStore(Home.etcd(), node.nodeId()).create(directory.store(), state, ids);
             directory.write(node);
             return node;
-        } catch (IOException e) {
-            directory.erase();
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "store_unusable",
-                            "Expected to write to %s, but: %s. Look at its disk, then repeat."
-                                    .formatted(directory.root(), e)));
         } catch (RuntimeException e) {
             directory.erase();
             throw e;
@@ -83,8 +65,8 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                 .publicAddress();
     }
 
-    private static Resources resources(State state) {
-        return new Resources(new MachineView(state));
+    private static Resources resources(KeySpace state) {
+        return new Resources(new KeySpaceView(state));
     }
 
     /** What the node was, where this machine is. */
@@ -124,7 +106,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         return key;
     }
 
-    private State state(Archive archive, NodeFile node, String keyPin) {
+    private KeySpace state(Archive archive, NodeFile node, String keyPin) {
         Recovery recovery = recovery(archive, node);
         String source =
                 "the backup of %s on '%s'"
@@ -132,8 +114,8 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                                 archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
                                 node.name());
         NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
-        Machine machine = new Machine(epoch.after(archive.state()));
-        Resources now = NewEpoch.resources(machine);
+        KeySpace first = epoch.after(archive.state());
+        Resources now = resources(first);
         Resource<NodeSpec, NodeStatus> old = now.need(Type.NODE, node.nodeId());
         NodeSpec was = old.spec();
         NodeSpec spec =
@@ -146,9 +128,9 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                         keyPin,
                         was.availability(),
                         was.coefficientMilli());
-        NewEpoch.apply(machine, new Draft(now.view()).update(old, spec));
-        NewEpoch.delete(machine, underWay(NewEpoch.resources(machine)));
-        return machine.state();
+        Draft draft = new Draft(now.view()).update(old, spec);
+        underWay(now).forEach(draft::delete);
+        return first.apply(PreparedTransaction.writes(draft.changes()));
     }
 
     /** Nobody knows how far they came since: the backup itself is one of them. */
@@ -165,8 +147,8 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
 
     private Recovery recovery(Archive archive, NodeFile node) {
         Resources resources = resources(archive.state());
-        MachineView view = new MachineView(archive.state());
-        long entry = archive.origin().entry();
+        KeySpaceView view = new KeySpaceView(archive.state());
+
         return new Recovery(
                 view.incarnation() + 1,
                 clock.instant(),
@@ -176,12 +158,6 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                 Candidate.of(resources, node.nodeId()).stream()
                         .map(lost -> new Recovery.Lost(lost.id(), lost.name()))
                         .toList(),
-                new Recovery.Had(
-                        entry,
-                        List.of(),
-                        List.of(),
-                        entry,
-                        archive.state().system().revision(),
-                        archive.state().user().revision()));
+                new Recovery.Had(view.revision(), view.revision()));
     }
 }

@@ -7,17 +7,19 @@ import dev.covey.dist.contact.Epochs.Heard;
 import dev.covey.dist.contact.Reach;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.program.Home;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.raft.recovery.Search;
-import dev.covey.raft.recovery.Survivor;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.store.OfflineStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -37,15 +39,12 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "no_master",
-                            "Expected a master, but '%s' is none. Run this on a master that is left."
+                            "Expected a master, but '%s' is none and lacks the cluster's keys. Run this on a master that is left, or use 'covey backup restore'."
                                     .formatted(node.name())));
         }
     }
 
-    /**
-     * By what the process says that runs here; empty if it has not read its database, because no
-     * majority has confirmed anything since it started.
-     */
+    /** By what the process says that runs here; empty if it has not read its database. */
     public Optional<RecoveryPlan> asked(Client client) {
         Reply reply = client.get("/v1/epoch");
         JsonNode nodes = client.list(CLUSTER + "nodes");
@@ -61,7 +60,15 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
                         .map(text -> OptionalLong.of(Long.parseLong(text)))
                         .orElse(OptionalLong.empty());
         Reach reach = Json.read(reply.body(), Reach.class);
-        return Optional.of(plan(OwnCopy.of(reach, others.isEmpty(), stale), others));
+        Set<String> voters =
+                client.get(CLUSTER + "masters")
+                        .json()
+                        .path("items")
+                        .valueStream()
+                        .filter(member -> member.path("voter").asBoolean())
+                        .map(member -> member.path("node").asString())
+                        .collect(Collectors.toSet());
+        return Optional.of(plan(OwnCopy.of(reach, voters, stale), others));
     }
 
     /** What to do where the process that runs can say nothing. */
@@ -70,30 +77,20 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
                 new Problem.Conflict(
                         "database_unread",
                         "Expected the process that runs here to know its database, but it has not"
-                            + " read it: no majority was there since its start. Stop it ('systemctl"
-                            + " stop covey'), then repeat: the disk is read."));
+                                + " read it. Stop it ('systemctl"
+                                + " stop covey'), then repeat: the disk is read."));
     }
 
     /** By what lies on the disk of this machine, while no process runs from it. */
-    public RecoveryPlan read(Survivor survivor) {
-        Resources resources = new Resources(new MachineView(survivor.state()));
+    public RecoveryPlan read(OfflineStore.Contents survivor) {
+        Resources resources = new Resources(new KeySpaceView(survivor.keys()));
         List<Candidate> others = Candidate.of(resources, node.nodeId());
-        return plan(OwnCopy.of(survivor, others.isEmpty()), others);
+        return plan(OwnCopy.of(survivor), others);
     }
 
     /** What lies on the disk; must be sound. */
-    public Survivor survivor() {
-        Survivor survivor = Search.of(directory.store());
-        if (!survivor.isWhole()) {
-            throw new ProblemException(
-                    new Problem.Failed(
-                            "store_damaged",
-                            "Expected %s to be sound, but: %s. Recover on another master that is left; if there is none, put back a copy of this directory."
-                                    .formatted(
-                                            directory.store(),
-                                            String.join("; ", survivor.damage()))));
-        }
-        return survivor;
+    public OfflineStore.Contents survivor() {
+        return new OfflineStore(Home.etcd(), node.nodeId()).read(directory.store());
     }
 
     private RecoveryPlan plan(OwnCopy own, List<Candidate> candidates) {

@@ -131,7 +131,7 @@ final class Supervised implements Background {
         List<ProcessHandle> all =
                 Stream.concat(Stream.of(supervisor), supervisor.descendants()).toList();
         supervisor.destroy();
-        if (!ended(all, TO_END)) {
+        if (!ended(List.of(supervisor), TO_END)) {
             all.forEach(ProcessHandle::destroyForcibly);
             ended(all, TO_DIE);
         }

@@ -62,7 +62,7 @@ final class OneMachineTest {
         certificatesAreRefused();
 
         host.run("mkdir -p /srv/d && echo 99 > /srv/d/format && echo {} > /srv/d/node.json");
-        refused("", "--data-dir /srv/d", 4, "to have format 1, but it has format '99'");
+        refused("", "--data-dir /srv/d", 4, "to have format 2, but it has format '99'");
         assertThat(host.run("cat /srv/d/* && ls -A /srv/d"))
                 .isEqualTo("99\n{}\nformat\nnode.json\n");
     }

@@ -27,7 +27,8 @@ final class Bash {
         String source =
                 """
                 root='%s'
-                for part in versions lib jdk maven node xray build test/{jobs,summary,selection}; do
+                for part in versions lib jdk maven node xray etcd build \\
+                    test/{jobs,summary,selection}; do
                     . '%s'/tools/$part.sh
                 done
                 """

@@ -19,12 +19,19 @@ final class OtherKindTest {
         Path app = app();
         Bash.program(work.resolve("runtime/bin/java"), "java of that kind");
         Bash.program(work.resolve("core"), "core of that kind");
+        Bash.program(work.resolve("db"), "etcd of that kind");
 
         Bash.Result result =
-                pack(app, "%1$s/runtime %1$s/core".formatted(work), "bin/xray", "bin/java");
+                pack(
+                        app,
+                        "%1$s/runtime %1$s/db %1$s/core".formatted(work),
+                        "bin/xray",
+                        "bin/java",
+                        "bin/covey-etcd");
 
         assertThat(result.err()).contains("packing covey-linux-arm64.tar.gz");
-        assertThat(result.out()).contains("core of that kind", "java of that kind");
+        assertThat(result.out())
+                .contains("core of that kind", "etcd of that kind", "java of that kind");
         assertThat(result.out()).contains("Architecture: arm64").doesNotContain("this machine's");
     }
 
@@ -42,6 +49,7 @@ final class OtherKindTest {
                 app.resolve("bin/covey-bundle"),
                 Files.readString(Bash.ROOT.resolve("dist/src/main/package/bin/covey-bundle")));
         Bash.program(app.resolve("bin/xray"), "this machine's core");
+        Bash.program(app.resolve("bin/covey-etcd"), "this machine's etcd");
         Files.createDirectories(app.resolve("lib"));
         Files.createDirectories(app.resolve("share"));
         return app;

@@ -29,12 +29,11 @@ public final class App {
 
     /**
      * JVM options for nodes that live for a minute on a busy machine. They leave out the work that
-     * pays off later, and pass on the election time-outs that this JVM was given.
+     * pays off later.
      */
     public static String flags() {
         return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining -Dcovey.timing="
-                + System.getProperty("covey.timing", "lan");
+                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining ";
     }
 
     /** The variables that it is started with, for a shell. */

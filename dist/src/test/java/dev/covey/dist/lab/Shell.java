@@ -29,7 +29,7 @@ public final class Shell {
     private Shell() {}
 
     /** Runs a command; one that takes longer than the bound is killed. */
-    static Result run(Duration bound, List<String> command) {
+    public static Result run(Duration bound, List<String> command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
@@ -60,7 +60,7 @@ public final class Shell {
     }
 
     /** Runs a command that must succeed within ten seconds. */
-    static String must(String... command) {
+    public static String must(String... command) {
         return run(Duration.ofSeconds(10), List.of(command)).orThrow(List.of(command));
     }
 

@@ -5,26 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.dist.contact.Reach;
 import dev.covey.dist.recovery.RecoveryPlan.Other;
 import dev.covey.model.Problem;
-import dev.covey.runtime.quorum.LogEnd;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** When a recovery may be done, and what is said of it. */
 class RecoveryPlanTest {
 
-    private static final LogEnd MORE = new LogEnd(3, 41);
-    private static final LogEnd LESS = new LogEnd(2, 99);
+    private static final long MORE = 101;
+    private static final long LESS = 99;
 
     private static RecoveryPlan plan(Other... others) {
-        return new RecoveryPlan(Scene.node(), Scene.own(), List.of(others));
+        Set<String> voters = new HashSet<>(Set.of("m3"));
+        Stream.of(others).forEach(other -> voters.add(other.candidate().id()));
+        return new RecoveryPlan(Scene.node(), Scene.own(voters), List.of(others));
     }
 
     private static String code(RecoveryPlan plan, boolean acceptLoss) {
         return plan.refusal(acceptLoss).map(Problem::code).orElse("");
     }
 
-    private static Other answering(String name, LogEnd end) {
+    private static Other answering(String name, long end) {
         return Scene.answering(name, Scene.reach(name, 1, false, end));
     }
 
@@ -38,16 +42,29 @@ class RecoveryPlanTest {
         Other leads = Scene.answering("m1", Scene.reach("m1", 1, true, LESS));
         assertThat(code(plan(leads, Scene.silent("m2")), true)).isEqualTo("quorum_present");
         OwnCopy confirmed =
-                OwnCopy.of(Scene.reach("m3", 1, true, LESS), false, OptionalLong.empty());
+                OwnCopy.of(Scene.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
         RecoveryPlan own = new RecoveryPlan(Scene.node(), confirmed, List.of(Scene.silent("m1")));
         assertThat(code(own, true)).isEqualTo("quorum_present");
     }
 
     @Test
-    void theOnlyVoterNeedsNone() {
-        OwnCopy alone = OwnCopy.of(Scene.reach("m3", 1, false, LESS), true, OptionalLong.empty());
-        assertThat(code(new RecoveryPlan(Scene.node(), alone, List.of()), true))
-                .isEqualTo("recovery_needless");
+    void theOnlyVoterRecoversAndLosesNothing() {
+        RecoveryPlan plan =
+                new RecoveryPlan(
+                        Scene.node(), Scene.own(Set.of("m3")), List.of(answering("m1", LESS)));
+        assertThat(code(plan, false)).isEmpty();
+        assertThat(plan.possibleLoss()).contains("lost: nothing");
+    }
+
+    @Test
+    void learnersAreNoMajority() {
+        RecoveryPlan plan =
+                new RecoveryPlan(
+                        Scene.node(),
+                        Scene.own(Set.of("m1")),
+                        List.of(Scene.silent("m1"), answering("m2", LESS)));
+        assertThat(code(plan, false)).isEmpty();
+        assertThat(plan.possibleLoss()).contains("lost: the changes after revision 100");
     }
 
     @Test
@@ -57,7 +74,7 @@ class RecoveryPlanTest {
         };
         assertThat(code(plan(five), false)).isEqualTo("survivor_behind");
         assertThat(plan(five).refusal(false).orElseThrow().message())
-                .contains("entry 40 of term 3", "'m1' with entry 41 of term 3", "--accept-loss");
+                .contains("revision 100", "'m1' with 101", "--accept-loss");
         assertThat(code(plan(five), true)).isEmpty();
         five[0] = answering("m1", LESS);
         assertThat(code(plan(five), false)).isEmpty();
@@ -72,7 +89,7 @@ class RecoveryPlanTest {
 
     @Test
     void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
-        Reach ahead = Scene.reach("m2", 2, true, new LogEnd(1, 5));
+        Reach ahead = Scene.reach("m2", 2, true, 5);
         RecoveryPlan plan = plan(Scene.answering("m2", ahead), Scene.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
         assertThat(plan.refusal(true).orElseThrow().message())
@@ -88,6 +105,6 @@ class RecoveryPlanTest {
         var document = text.document(text.plan().refusal(false));
         assertThat(document.at("/refusal/code").asString()).isEqualTo("quorum_possible");
         assertThat(document.path("nextEpoch").asLong()).isEqualTo(2);
-        assertThat(document.at("/items/0/lastIndex").asLong()).isEqualTo(40);
+        assertThat(document.at("/items/0/revision").asLong()).isEqualTo(100);
     }
 }

@@ -18,11 +18,10 @@ import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.Authorities;
-import dev.covey.raft.recovery.Search;
-import dev.covey.raft.recovery.Survivor;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ class RestorationTest {
     private static Archive archive() {
         MasterKeys keys = MasterKeys.make(Scene.CLUSTER, Scene.NOW, IDS::secret);
         return new Archive(
-                new Archive.Origin(Scene.CLUSTER, "m3", 7, Scene.NOW, "0.1.0"),
+                new Archive.Origin(Scene.CLUSTER, "m3", Scene.NOW, "0.1.0"),
                 Authorities.of(keys.authority().certificate()),
                 keys,
                 Scene.state());
@@ -69,16 +68,15 @@ class RestorationTest {
         NodeFile node = into(directory).restore(archive, PLAN);
         assertThat(node.nodeId()).isEqualTo("m3");
         assertThat(directory.node()).hasValue(node);
-        Survivor survivor = Search.of(directory.store());
-        assertThat(survivor.isWhole()).isTrue();
-        assertThat(survivor.alone()).isTrue();
+        OfflineStore.Contents survivor = Scene.offline().read(directory.store());
+        assertThat(survivor.voters()).containsExactly("m3");
         NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
         NodeSpec spec =
-                new Resources(new MachineView(survivor.state())).need(Type.NODE, "m3").spec();
+                new Resources(new KeySpaceView(survivor.keys())).need(Type.NODE, "m3").spec();
         assertThat(spec.keyPin())
                 .isEqualTo(identity.key().pin())
                 .isNotEqualTo(
-                        new Resources(new MachineView(archive.state()))
+                        new Resources(new KeySpaceView(archive.state()))
                                 .need(Type.NODE, "m3")
                                 .spec()
                                 .keyPin());
@@ -95,7 +93,7 @@ class RestorationTest {
     void itIsANewEpochWithoutOtherMastersJoinStringsAndSessions() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         into(directory).restore(archive(), PLAN);
-        MachineView view = new MachineView(Search.of(directory.store()).state());
+        KeySpaceView view = new KeySpaceView(Scene.offline().read(directory.store()).keys());
         Resources resources = new Resources(view);
         assertThat(view.incarnation()).isEqualTo(2);
         assertThat(view.revision()).isGreaterThan(1L << 40);

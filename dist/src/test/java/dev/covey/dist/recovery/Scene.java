@@ -3,15 +3,16 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.contact.Epochs.Heard;
 import dev.covey.dist.contact.Reach;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.kv.machine.State;
+import dev.covey.dist.program.Home;
+import dev.covey.kv.KeySpace;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Link;
 import dev.covey.model.Ports;
 import dev.covey.model.Role;
 import dev.covey.model.SessionSpec;
-import dev.covey.runtime.quorum.LogEnd;
 import dev.covey.runtime.resource.Seed;
 import dev.covey.runtime.store.memory.MemoryStore;
+import dev.covey.store.OfflineStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class Scene {
     static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
 
     /** The database of a cluster in use. */
-    static State state() {
+    static KeySpace state() {
         MemoryStore store = MemoryStore.single("m3");
         Seed seed = new Seed(store);
         seed.cluster(CLUSTER)
@@ -43,7 +44,7 @@ final class Scene {
                     "join-" + i,
                     JoinStringSpec.atOnce(Set.of(Role.WORKER), "0".repeat(64), NOW, 1, ""));
         }
-        return store.view().state();
+        return store.view().keys();
     }
 
     static NodeFile node() {
@@ -63,17 +64,10 @@ final class Scene {
                 false);
     }
 
-    /** What m3 has: no quorum, up to entry 40 of term 3. */
-    static OwnCopy own() {
+    /** What m3 has: no quorum, up to revision 100. */
+    static OwnCopy own(Set<String> voters) {
         return new OwnCopy(
-                1,
-                false,
-                false,
-                new LogEnd(3, 40),
-                39,
-                100,
-                Optional.of(NOW.minusSeconds(600)),
-                OptionalLong.of(300));
+                1, false, voters, 100, Optional.of(NOW.minusSeconds(600)), OptionalLong.of(300));
     }
 
     static RecoveryPlan.Other silent(String name) {
@@ -87,20 +81,13 @@ final class Scene {
                 new Heard.Answer(name, reach, OptionalLong.of(300)));
     }
 
-    static Reach reach(String name, long incarnation, boolean quorum, LogEnd end) {
-        return new Reach(
-                name,
-                incarnation,
-                quorum,
-                "",
-                end.term(),
-                end.term(),
-                end.index(),
-                end.index(),
-                100,
-                Optional.empty(),
-                List.of());
+    static Reach reach(String name, long incarnation, boolean quorum, long revision) {
+        return new Reach(name, incarnation, quorum, "", 3, revision, Optional.empty(), List.of());
     }
 
     private Scene() {}
+
+    static OfflineStore offline() {
+        return new OfflineStore(Home.etcd(), "m3");
+    }
 }

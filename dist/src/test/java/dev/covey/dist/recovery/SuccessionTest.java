@@ -3,18 +3,14 @@ package dev.covey.dist.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.kv.Space;
 import dev.covey.master.rows.Recovery;
-import dev.covey.model.Endpoint;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.raft.recovery.Search;
-import dev.covey.raft.recovery.Survivor;
-import dev.covey.raft.server.Seed;
 import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,48 +31,40 @@ class SuccessionTest {
     void founded() throws IOException {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
-        List<PeerSpec> three = List.of(peer("m1"), peer("m2"), peer("m3"));
-        Seed.plant(directory.store(), Scene.CLUSTER, "m3", three, Scene.state());
-    }
-
-    private static PeerSpec peer(String node) {
-        return PeerSpec.of(node, new Endpoint(node + ".example", 8445));
+        Scene.offline().create(directory.store(), Scene.state(), Ids.secure());
     }
 
     private Path recover() {
-        Survivor survivor = Search.of(directory.store());
-        assertThat(survivor.damage()).isEmpty();
-        Resources before = new Resources(new MachineView(survivor.state()));
+        OfflineStore.Contents survivor = Scene.offline().read(directory.store());
+        Resources before = new Resources(new KeySpaceView(survivor.keys()));
         List<RecoveryPlan.Other> others =
                 Candidate.of(before, "m3").stream().map(Candidate::id).map(Scene::silent).toList();
-        RecoveryPlan plan = new RecoveryPlan(Scene.node(), OwnCopy.of(survivor, false), others);
+        RecoveryPlan plan = new RecoveryPlan(Scene.node(), OwnCopy.of(survivor), others);
         assertThat(plan.refusal(false)).isEmpty();
-        assertThat(plan.own().alone()).isFalse();
         return new Succession(directory).begin(plan, survivor, Scene.NOW, Ids.secure());
     }
 
-    private Survivor now() {
-        return Search.of(directory.store());
+    private OfflineStore.Contents now() {
+        return Scene.offline().read(directory.store());
     }
 
     @Test
     void theSurvivorGoesOnAloneInANewEpoch() {
         Path kept = recover();
-        Survivor survivor = now();
-        MachineView view = new MachineView(survivor.state());
-        assertThat(survivor.alone()).isTrue();
-        assertThat(survivor.isWhole()).isTrue();
+        OfflineStore.Contents survivor = now();
+        KeySpaceView view = new KeySpaceView(survivor.keys());
+        assertThat(survivor.voters()).containsExactly("m3");
         assertThat(view.incarnation()).isEqualTo(2);
         assertThat(view.revision()).isGreaterThan(LEAP);
-        assertThat(view.floor(Space.SYSTEM)).isGreaterThanOrEqualTo(LEAP);
-        assertThat(Search.of(kept).state().control().incarnation()).isEqualTo(1);
+        assertThat(view.keys().floor()).isGreaterThanOrEqualTo(LEAP);
+        assertThat(Incarnation.of(Scene.offline().read(kept).keys())).isEqualTo(1);
         assertThat(directory.root().resolve("store-recovered")).doesNotExist();
     }
 
     @Test
     void theLostAndTheirInboundsAreGoneAndSoAreJoinStringsAndSessions() {
         Path _ = recover();
-        Resources resources = new Resources(new MachineView(now().state()));
+        Resources resources = new Resources(new KeySpaceView(now().keys()));
         assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
         assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
         assertThat(resources.list(Type.JOIN_STRING)).isEmpty();
@@ -91,14 +79,14 @@ class SuccessionTest {
     @Test
     void theDatabaseSaysWhoWasLeftOutsideAndWhatTheSurvivorHad() {
         Path _ = recover();
-        MachineView view = new MachineView(now().state());
+        KeySpaceView view = new KeySpaceView(now().keys());
         Recovery recovery = Recovery.without(view, "m1").orElseThrow();
         assertThat(recovery.incarnation()).isEqualTo(2);
         assertThat(recovery.words("m1"))
                 .contains("master 'm3' began epoch 2 at 2031-01-01T03:00:00Z without this master");
         assertThat(recovery.words("w9")).contains("newer than all that was kept");
         assertThat(Recovery.without(view, "w1")).isEmpty();
-        assertThat(recovery.had().last()).isEqualTo(1);
+        assertThat(recovery.had().last()).isBetween(Scene.state().revision(), LEAP);
     }
 
     @Test
@@ -113,11 +101,11 @@ class SuccessionTest {
                 Files.move(kept, directory.store());
             }
             new Succession(directory).finish();
-            assertThat(new MachineView(now().state()).incarnation()).isEqualTo(2);
+            assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(2);
             assertThat(kept).isDirectory();
             assertThat(ready).doesNotExist();
         }
         new Succession(directory).finish();
-        assertThat(new MachineView(now().state()).incarnation()).isEqualTo(2);
+        assertThat(new KeySpaceView(now().keys()).incarnation()).isEqualTo(2);
     }
 }

@@ -16,16 +16,14 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         return (Node<K, V>[]) new Node<?, ?>[WIDTH];
     }
 
-    private Branch(
-            @Nullable Object owner, Object[] keys, Node<K, V>[] children, int size, long stamp) {
-        super(owner, keys, size, stamp);
+    private Branch(@Nullable Object owner, Object[] keys, Node<K, V>[] children, int size) {
+        super(owner, keys, size);
         this.children = children;
     }
 
     /** A root above a single node. */
     static <K extends Comparable<K>, V> Branch<K, V> above(Node<K, V> child, Object owner) {
-        Branch<K, V> root =
-                new Branch<K, V>(owner, new Object[WIDTH], newChildren(), 1, child.stamp);
+        Branch<K, V> root = new Branch<K, V>(owner, new Object[WIDTH], newChildren(), 1);
         root.children[0] = child;
         return root;
     }
@@ -34,7 +32,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     Branch<K, V> ownedBy(Object editor) {
         return editor.equals(owner)
                 ? this
-                : new Branch<>(editor, keys.clone(), children.clone(), size, stamp);
+                : new Branch<>(editor, keys.clone(), children.clone(), size);
     }
 
     private int childFor(K key) {
@@ -60,9 +58,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         }
         Node<K, V> child = children[at].ownedBy(editor.token());
         children[at] = child;
-        boolean added = child.put(key, value, editor);
-        stamp = Math.max(stamp, child.stamp);
-        return added;
+        return child.put(key, value, editor);
     }
 
     /** A run of rising keys leaves full nodes behind it, not half empty ones. */
@@ -78,15 +74,6 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         keys[at + 1] = separator;
         children[at + 1] = right;
         size++;
-    }
-
-    @Override
-    void replace(K key, V value, Editor<K, V> editor) {
-        int at = childFor(key);
-        Node<K, V> child = children[at].ownedBy(editor.token());
-        children[at] = child;
-        child.replace(key, value, editor);
-        stamp = Math.max(stamp, child.stamp);
     }
 
     @Override
@@ -127,14 +114,11 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     @Override
     Branch<K, V> split(int at, Editor<K, V> editor) {
         Branch<K, V> right =
-                new Branch<K, V>(
-                        editor.token(), new Object[WIDTH], newChildren(), size - at, stamp);
+                new Branch<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
         System.arraycopy(keys, at, right.keys, 0, right.size);
         System.arraycopy(children, at, right.children, 0, right.size);
         clearFrom(at, size);
         size = at;
-        measure();
-        right.measure();
         return right;
     }
 
@@ -144,13 +128,6 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         Arrays.fill(children, from, to, null);
     }
 
-    private void measure() {
-        stamp = Long.MIN_VALUE;
-        for (int i = 0; i < size; i++) {
-            stamp = Math.max(stamp, children[i].stamp);
-        }
-    }
-
     @Override
     void absorb(Node<K, V> right, K separator) {
         Branch<K, V> other = (Branch<K, V>) right;
@@ -158,7 +135,6 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         System.arraycopy(other.children, 0, children, size, other.size);
         keys[size] = separator;
         size += other.size;
-        stamp = Math.max(stamp, other.stamp);
     }
 
     @Override
@@ -173,27 +149,5 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
             }
         }
         return true;
-    }
-
-    @Override
-    long greatestStamp(@Nullable K from, @Nullable K end, Tree<K, V> tree) {
-        if (from == null && end == null) {
-            return stamp;
-        }
-        int first = from == null ? 0 : childFor(from);
-        int last = end == null ? size - 1 : childFor(end);
-        long greatest = Long.MIN_VALUE;
-        for (int i = first; i <= last; i++) {
-            long below =
-                    children[i].greatestStamp(
-                            i == first ? from : null, i == last ? end : null, tree);
-            greatest = Math.max(greatest, below);
-        }
-        return greatest;
-    }
-
-    @Override
-    @Nullable K firstKey() {
-        return children[0].firstKey();
     }
 }

@@ -25,10 +25,6 @@ public final class Editor<K extends Comparable<K>, V> {
         return token;
     }
 
-    long stampOf(V value) {
-        return base.stampOf(value);
-    }
-
     /** The value of a key. */
     public @Nullable V get(K key) {
         return root.get(key);
@@ -43,12 +39,6 @@ public final class Editor<K extends Comparable<K>, V> {
         if (root.put(key, value, this)) {
             size++;
         }
-    }
-
-    /** Writes another value for a key that is there. */
-    public void replace(K key, V value) {
-        root = root.ownedBy(token);
-        root.replace(key, value, this);
     }
 
     /** Removes an entry, if it is there. */
@@ -69,27 +59,12 @@ public final class Editor<K extends Comparable<K>, V> {
         return size;
     }
 
-    /** The least key, or null if there is none. */
-    public @Nullable K firstKey() {
-        return root.firstKey();
-    }
-
     /** The tree with all changes so far. What the editor changes later does not change it. */
     public Tree<K, V> tree() {
         if (root != base.root) {
-            base = base.next(root, size);
+            base = new Tree<>(root, size);
             token = new Object();
         }
         return base;
-    }
-
-    /** Shows the entries from a key on and before another, in order; null stands for no bound. */
-    public void walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor) {
-        root.walk(from, end, visitor);
-    }
-
-    /** The greatest stamp of a range; see {@link Tree#greatestStamp}. */
-    public long greatestStamp(@Nullable K from, @Nullable K end) {
-        return root.greatestStamp(from, end, base);
     }
 }

@@ -9,11 +9,11 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     private final Object[] values;
 
     Leaf(@Nullable Object owner) {
-        this(owner, new Object[WIDTH], new Object[WIDTH], 0, Long.MIN_VALUE);
+        this(owner, new Object[WIDTH], new Object[WIDTH], 0);
     }
 
-    private Leaf(@Nullable Object owner, Object[] keys, Object[] values, int size, long stamp) {
-        super(owner, keys, size, stamp);
+    private Leaf(@Nullable Object owner, Object[] keys, Object[] values, int size) {
+        super(owner, keys, size);
         this.values = values;
     }
 
@@ -24,9 +24,7 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
 
     @Override
     Leaf<K, V> ownedBy(Object editor) {
-        return editor.equals(owner)
-                ? this
-                : new Leaf<>(editor, keys.clone(), values.clone(), size, stamp);
+        return editor.equals(owner) ? this : new Leaf<>(editor, keys.clone(), values.clone(), size);
     }
 
     @Override
@@ -37,7 +35,6 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
 
     @Override
     boolean put(K key, V value, Editor<K, V> editor) {
-        stamp = Math.max(stamp, editor.stampOf(value));
         int at = lowerBound(key, 0);
         if (at < size && key(at).compareTo(key) == 0) {
             values[at] = value;
@@ -49,12 +46,6 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
         values[at] = value;
         size++;
         return true;
-    }
-
-    @Override
-    void replace(K key, V value, Editor<K, V> editor) {
-        stamp = Math.max(stamp, editor.stampOf(value));
-        values[lowerBound(key, 0)] = value;
     }
 
     @Override
@@ -74,8 +65,6 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
         System.arraycopy(values, at, right.values, 0, right.size);
         clearFrom(at, size);
         size = at;
-        measure(editor);
-        right.measure(editor);
         return right;
     }
 
@@ -85,20 +74,12 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
         Arrays.fill(values, from, to, null);
     }
 
-    private void measure(Editor<K, V> editor) {
-        stamp = Long.MIN_VALUE;
-        for (int i = 0; i < size; i++) {
-            stamp = Math.max(stamp, editor.stampOf(value(i)));
-        }
-    }
-
     @Override
     void absorb(Node<K, V> right, K separator) {
         Leaf<K, V> other = (Leaf<K, V>) right;
         System.arraycopy(other.keys, 0, keys, size, other.size);
         System.arraycopy(other.values, 0, values, size, other.size);
         size += other.size;
-        stamp = Math.max(stamp, other.stamp);
     }
 
     @Override
@@ -112,25 +93,5 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
             }
         }
         return true;
-    }
-
-    @Override
-    long greatestStamp(@Nullable K from, @Nullable K end, Tree<K, V> tree) {
-        if (from == null && end == null) {
-            return stamp;
-        }
-        long greatest = Long.MIN_VALUE;
-        for (int i = from == null ? 0 : lowerBound(from, 0); i < size; i++) {
-            if (end != null && key(i).compareTo(end) >= 0) {
-                break;
-            }
-            greatest = Math.max(greatest, tree.stampOf(value(i)));
-        }
-        return greatest;
-    }
-
-    @Override
-    @Nullable K firstKey() {
-        return size == 0 ? null : key(0);
     }
 }

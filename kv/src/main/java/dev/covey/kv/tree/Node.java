@@ -21,14 +21,10 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
     final Object[] keys;
     int size;
 
-    /** No entry below has a greater stamp. May be too high after a removal, never too low. */
-    long stamp;
-
-    Node(@Nullable Object owner, Object[] keys, int size, long stamp) {
+    Node(@Nullable Object owner, Object[] keys, int size) {
         this.owner = owner;
         this.keys = keys;
         this.size = size;
-        this.stamp = stamp;
     }
 
     @SuppressWarnings("unchecked") // only keys are ever stored there
@@ -63,9 +59,6 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
     /** Puts into this owned node, which is not full. Returns whether the key is new. */
     abstract boolean put(K key, V value, Editor<K, V> editor);
 
-    /** Replaces in this owned node the value of a key that is below it. */
-    abstract void replace(K key, V value, Editor<K, V> editor);
-
     /** Removes from this owned node a key that is below it. */
     abstract void remove(K key, Editor<K, V> editor);
 
@@ -77,8 +70,4 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
 
     /** Visits entries in order; returns false as soon as the visitor does. */
     abstract boolean walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor);
-
-    abstract long greatestStamp(@Nullable K from, @Nullable K end, Tree<K, V> tree);
-
-    abstract @Nullable K firstKey();
 }

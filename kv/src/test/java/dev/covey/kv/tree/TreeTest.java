@@ -2,7 +2,6 @@ package dev.covey.kv.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.Chance;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The tree against the one of the platform. */
 class TreeTest {
 
-    private final long seed = Chance.freshSeed();
+    private final long seed = Long.getLong("covey.seed", new Random().nextLong());
     private final Random random = new Random(seed);
 
     /** A tree, and what it must hold. */
@@ -23,7 +22,7 @@ class TreeTest {
 
     @Test
     void everyTreeKeepsWhatItHeldWhileOthersAreMadeOutOfIt() {
-        Tree<Integer, Long> tree = Tree.empty(value -> value);
+        Tree<Integer, Long> tree = Tree.empty();
         TreeMap<Integer, Long> expected = new TreeMap<>();
         List<Kept> kept = new ArrayList<>();
         long stamp = 0;
@@ -36,9 +35,8 @@ class TreeTest {
                 if (random.nextInt(10) < (shrinking ? 9 : 2)) {
                     editor.remove(key);
                     expected.remove(key);
-                } else if (expected.put(key, ++stamp) != null && random.nextBoolean()) {
-                    editor.replace(key, stamp);
                 } else {
+                    expected.put(key, ++stamp);
                     editor.put(key, stamp);
                 }
                 assertThat(editor.get(key)).isEqualTo(expected.get(key));
@@ -58,9 +56,6 @@ class TreeTest {
             int end = from + random.nextInt(300);
             Map<Integer, Long> part = kept.expected.subMap(from, end);
             assertThat(content(kept.tree, from, end)).as("seed %d", seed).isEqualTo(part);
-            long greatest = part.values().stream().mapToLong(v -> v).max().orElse(0);
-            assertThat(kept.tree.greatestStamp(from, end))
-                    .isGreaterThanOrEqualTo(greatest > 0 ? greatest : Long.MIN_VALUE);
         }
     }
 
@@ -79,32 +74,11 @@ class TreeTest {
     }
 
     @Test
-    void withoutRemovalsTheGreatestStampIsExact() {
-        Editor<Integer, Long> editor = Tree.<Integer, Long>empty(value -> value).edit();
-        TreeMap<Integer, Long> expected = new TreeMap<>();
-        for (long stamp = 1; stamp <= 5_000; stamp++) {
-            int key = random.nextInt(1_000);
-            editor.put(key, stamp);
-            expected.put(key, stamp);
-            int from = random.nextInt(1_000);
-            int end = from + 1 + random.nextInt(100);
-            long greatest =
-                    expected.subMap(from, end).values().stream()
-                            .mapToLong(v -> v)
-                            .max()
-                            .orElse(Long.MIN_VALUE);
-            assertThat(editor.greatestStamp(from, end)).as("seed %d", seed).isEqualTo(greatest);
-        }
-    }
-
-    @Test
     void aQueueOfRisingKeysStaysSmallAndKnowsItsFirst() {
         Editor<Integer, String> editor = Tree.<Integer, String>empty().edit();
-        assertThat(editor.firstKey()).isNull();
         for (int i = 0; i < 100_000; i++) {
             editor.put(i, "");
             if (i >= 100) {
-                assertThat(editor.firstKey()).isEqualTo(i - 100);
                 editor.remove(i - 100);
             }
         }

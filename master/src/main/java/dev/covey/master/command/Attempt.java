@@ -1,10 +1,10 @@
 package dev.covey.master.command;
 
-import dev.covey.kv.RequestId;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.Transaction;
@@ -43,7 +43,7 @@ final class Attempt {
     }
 
     private CompletionStage<Done> judge(View view) {
-        since = since < 0 ? view.position() : since;
+        since = since < 0 ? view.revision() : since;
         RequestId id = RequestId.of(actor.name(), asked.id(), asked.body(), since);
         Optional<Outcome> earlier = view.outcomeOf(id);
         if (earlier.isPresent()) {

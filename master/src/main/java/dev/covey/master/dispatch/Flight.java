@@ -1,18 +1,12 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.Command;
-import dev.covey.kv.Compare;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.Limits;
-import dev.covey.kv.Op;
-import dev.covey.kv.Request;
-import dev.covey.kv.Space;
 import dev.covey.master.dispatch.NodeLedger.Sum;
 import dev.covey.master.rows.Counter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.Condition;
+import dev.covey.runtime.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,39 +42,19 @@ record Flight(Map<NodeLedger, Part> parts, List<Change> deletions) {
         return counters;
     }
 
-    /** All of it as one request: the marks are as they were, and everything is written at once. */
-    Request request(Epoch epoch, Map<Long, Counter> counters) {
-        List<Compare> compares = new ArrayList<>();
-        List<Op> ops = new ArrayList<>();
+    /** Asserts that the marks are unchanged, and writes marks and counters at one revision. */
+    Transaction transaction(Epoch epoch, Map<Long, Counter> counters) {
+        List<Condition> conditions = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
         parts.forEach(
                 (node, part) -> {
-                    Bytes row = Bytes.of(UsageMark.row(node.node));
-                    compares.add(Compare.mod(row, node.rowRevision()));
-                    ops.add(op(part.mark().put(node.node)));
+                    conditions.add(
+                            new Condition.RowAt(UsageMark.row(node.node), node.rowRevision()));
+                    changes.add(part.mark().put(node.node));
                 });
-        counters.forEach((number, counter) -> ops.add(op(counter.put(number))));
-        deletions.forEach(d -> ops.add(op(d)));
-        return new Request(
-                null,
-                new dev.covey.kv.Epoch(epoch.incarnation(), epoch.term()),
-                new Request.Origin("dispatch", "traffic of " + parts.size() + " nodes"),
-                new Command.Execute(Space.SYSTEM, new Op.Txn(compares, nested(ops), List.of())));
-    }
-
-    private static Op op(Change change) {
-        return switch (change) {
-            case Change.Put put -> Op.Put.of(Bytes.of(put.key()), Bytes.wrap(put.value()));
-            case Change.Delete gone -> Op.DeleteRange.of(KeyRange.single(Bytes.of(gone.key())));
-        };
-    }
-
-    /** A transaction takes 128 operations; nested ones take as many each. */
-    private static List<Op> nested(List<Op> ops) {
-        List<Op> parts = new ArrayList<>();
-        for (int from = 0; from < ops.size(); from += Limits.MAX_OPS) {
-            List<Op> part = ops.subList(from, Math.min(ops.size(), from + Limits.MAX_OPS));
-            parts.add(new Op.Txn(List.of(), part, List.of()));
-        }
-        return parts;
+        counters.forEach((number, counter) -> changes.add(counter.put(number)));
+        changes.addAll(deletions);
+        String reason = "traffic of " + parts.size() + " nodes";
+        return Transaction.of(conditions, changes, "dispatch", reason).under(epoch);
     }
 }

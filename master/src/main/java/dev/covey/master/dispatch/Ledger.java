@@ -1,16 +1,15 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.kv.Reply;
-import dev.covey.kv.Result;
 import dev.covey.master.dispatch.NodeLedger.Taken;
 import dev.covey.master.rows.Counter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Answer;
 import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.View;
 import dev.covey.runtime.task.Backoff;
 import dev.covey.wire.v1.UsageBatch;
@@ -44,7 +43,7 @@ final class Ledger {
 
     /**
      * How many users of a node wait at most before a batch of as many more; both together and what
-     * a request has beside them stay below {@link dev.covey.kv.Limits#MAX_TOTAL_OPS}.
+     * a request has beside them stay below {@link dev.covey.runtime.store.Transaction#MAX_CHANGES}.
      */
     private static final int MANY_USERS = 1_000;
 
@@ -235,7 +234,7 @@ final class Ledger {
     private void send(Flight going, long nanos) {
         asking = true;
         Map<Long, Counter> totals = going.counters(this::counter);
-        store.execute(going.request(epoch, totals))
+        store.commit(going.transaction(epoch, totals))
                 .whenComplete(
                         (answer, failure) ->
                                 mailbox.post(
@@ -248,23 +247,19 @@ final class Ledger {
                                                     totals,
                                                     failure == null
                                                             ? answer
-                                                            : new Answer.Unknown());
+                                                            : new Outcome.Unknown(
+                                                                    Optional.empty()));
                                         }));
     }
 
-    private void answered(Flight going, Map<Long, Counter> totals, Answer answer) {
-        switch (answer) {
-            case Answer.Replied(Reply.Applied applied) -> {
-                if (applied.result() instanceof Result.Decided decided && !decided.succeeded()) {
-                    lookAgain(going, totals);
-                } else {
-                    landed(going, totals, applied.revision());
-                }
-            }
-            case Answer.Replied(Reply.Refused refused) ->
-                    LOG.warn("traffic is not counted yet: {}", refused.refusal());
-            case Answer.Replied(Reply.Forgotten _), Answer.NotLeader _, Answer.Unknown _ ->
-                    LOG.info("traffic is not counted yet: {}", answer);
+    private void answered(Flight going, Map<Long, Counter> totals, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Done done -> landed(going, totals, done.revision());
+            case Outcome.Refused(StoreRefusal.Conflict _) -> lookAgain(going, totals);
+            case Outcome.Refused(var refusal) ->
+                    LOG.warn("traffic is not counted yet: {}", refusal);
+            case Outcome.NotLeader _, Outcome.Unknown _ ->
+                    LOG.info("traffic is not counted yet: {}", outcome);
         }
     }
 

@@ -18,18 +18,17 @@ import java.util.stream.Stream;
 /** The masters that nodes may dial, as the store has them. */
 public final class MasterList {
     /**
-     * The list of a view, without signature. Its revision is that of the view and the term in which
-     * it is told: so a new active master's list is newer than its predecessor's even if nothing was
-     * written between. What leads to the active master, whichever it is, stands behind the
-     * addresses of each.
+     * The list of a view, without signature. Its revision is that of the view, which every new
+     * active master raises with its claim. What leads to the active master, whichever it is, stands
+     * behind the addresses of each.
      */
-    public static Masters of(Resources resources, Optional<String> active, long term) {
+    public static Masters of(Resources resources, Optional<String> active) {
         List<String> stable =
                 resources.ownCluster().stream()
                         .flatMap(c -> c.spec().reached().direct().stream())
                         .toList();
         return Masters.newBuilder()
-                .setRevision(resources.view().revision() + term)
+                .setRevision(resources.view().revision())
                 .addAllMasters(
                         resources.list(Type.NODE).stream()
                                 .filter(n -> n.spec().master())

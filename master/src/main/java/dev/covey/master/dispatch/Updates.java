@@ -240,11 +240,7 @@ final class Updates {
     }
 
     private void listMasters() {
-        Masters now =
-                MasterList.of(
-                        room.resources(),
-                        Optional.of(room.reign().self()),
-                        room.reign().epoch().term());
+        Masters now = MasterList.of(room.resources(), Optional.of(room.reign().self()));
         if (!MasterList.same(now, masters)) {
             masters = MasterList.signed(now, room.ports().signer());
             room.sessions()

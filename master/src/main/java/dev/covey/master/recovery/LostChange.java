@@ -4,7 +4,6 @@ import dev.covey.kv.Bytes;
 import dev.covey.kv.Commit;
 import dev.covey.kv.Event;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Space;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A change that a recovery left behind, because only masters had it that were left outside.
  *
  * @param what created, changed or deleted
- * @param kind such as {@code route}; {@code key} for a key of a client of the store
+ * @param kind such as {@code route}
  * @param by who did it; empty if nobody's name was written down
  */
 public record LostChange(
@@ -49,24 +48,10 @@ public record LostChange(
                             .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
                             .findFirst();
             for (Event event : commit.events()) {
-                (commit.space() == Space.USER ? key(event) : change(event, audit))
-                        .ifPresent(changes::add);
+                change(event, audit).ifPresent(changes::add);
             }
         }
         return changes;
-    }
-
-    private static Optional<LostChange> key(Event event) {
-        String key = event.key().utf8();
-        return Optional.of(
-                new LostChange(
-                        event.current().modRevision(),
-                        what(event),
-                        "key",
-                        key,
-                        key,
-                        Optional.empty(),
-                        "a client of the store"));
     }
 
     private static Optional<LostChange> change(

@@ -127,8 +127,8 @@ public final class ControlPlane implements Reception, AutoCloseable {
                 Refused.newBuilder().setCode("not_active").setMessage("This master stands by.");
         // Without knowing better, the list that the agent has is the better one.
         if (active.isPresent() && !active.equals(Optional.of(seat.self()))) {
-            long term = seat.store().quorum().view().term();
-            Masters list = MasterList.of(new Resources(store().view()), active, term);
+
+            Masters list = MasterList.of(new Resources(store().view()), active);
             refused.setMasters(MasterList.signed(list, seat.secrets().signer()));
         }
         line.send(FromMaster.newBuilder().setRefused(refused).build());

@@ -67,7 +67,6 @@ final class Reign {
     private final Seat seat;
     private final Engine engine;
     private final Dispatch dispatch;
-    private final Compaction compaction;
     private final Traffic traffic;
     private final List<Running> running = new ArrayList<>();
 
@@ -100,7 +99,6 @@ final class Reign {
                         seat.ids(),
                         effector());
         this.engine = new Engine(epoch, new Registry(controllers()), ports, controllers, journal);
-        this.compaction = new Compaction(epoch, seat.store().store());
         running.add(controllers);
         running.add(sessions);
     }
@@ -142,16 +140,12 @@ final class Reign {
         engine.start();
         running.get(0).start(drive, "controllers " + epoch, engine, engine::isOver);
         running.get(1).start(drive, "dispatch " + epoch, dispatch, dispatch::isFinished);
-        Running compacting = new Running();
-        running.add(compacting);
-        compacting.start(drive, "compaction " + epoch, compaction, compaction::isOver);
     }
 
     /** Has everything end, which it does in its own next step. */
     void end() {
         engine.stop();
         dispatch.stop();
-        compaction.stop();
         running.forEach(Running::run);
     }
 

@@ -32,9 +32,7 @@ public final class NextKeys {
     private static final Logger LOG = LoggerFactory.getLogger(NextKeys.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
-    /**
-     * A master notes once a second how far its log is committed, and knows so much when it starts.
-     */
+    /** etcd writes applied entries to its database file with a delay. */
     private static final Duration NOTED = Duration.ofSeconds(3);
 
     private final Commands commands;

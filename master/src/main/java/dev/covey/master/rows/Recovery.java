@@ -43,23 +43,12 @@ public record Recovery(
     public record Lost(String id, String name) {}
 
     /**
-     * The survivor's log: so a master that was left outside finds what only it had.
+     * How far the survivor's copy reached, so that a lost master can list what only it has.
      *
-     * @param base all entries up to this one were in a snapshot
-     * @param terms those after it, in order
-     * @param firsts the first entry of each of these terms
-     * @param last the last entry
-     * @param system the revision of Covey's own rows that every master had
-     * @param user the revision of the clients' keys that every master had
+     * @param committed the last revision that the survivor knew to be committed
+     * @param last the last revision in its log; other masters may differ between the two
      */
-    public record Had(
-            long base, List<Long> terms, List<Long> firsts, long last, long system, long user) {
-        /** Copies the lists. */
-        public Had {
-            terms = List.copyOf(terms);
-            firsts = List.copyOf(firsts);
-        }
-    }
+    public record Had(long committed, long last) {}
 
     /** All that there were, the last one last. */
     public static List<Recovery> all(View view) {

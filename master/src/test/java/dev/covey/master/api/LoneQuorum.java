@@ -72,7 +72,7 @@ public final class LoneQuorum implements Quorum {
     }
 
     @Override
-    public CompletionStage<Void> addLearner(PeerSpec peer) {
+    public CompletionStage<Void> addLearner(String node) {
         return CompletableFuture.completedStage(null);
     }
 
@@ -88,11 +88,6 @@ public final class LoneQuorum implements Quorum {
 
     @Override
     public CompletionStage<Void> remove(String node) {
-        return CompletableFuture.completedStage(null);
-    }
-
-    @Override
-    public CompletionStage<Void> readdress(String node, List<Endpoint> addresses) {
         return CompletableFuture.completedStage(null);
     }
 }

@@ -22,7 +22,7 @@ import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.Seed;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.KeySpaceView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,10 +70,10 @@ class BackupsTest {
 
     private Archive contents(MasterKeys keys) {
         return new Archive(
-                new Archive.Origin(CLUSTER, "m1", 1, bench.clock.instant(), "0.1.0"),
+                new Archive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
                 Authorities.of(keys.authority().certificate()),
                 keys,
-                bench.store.view().state());
+                bench.store.view().keys());
     }
 
     /** Seals as the seed does. */
@@ -138,7 +138,7 @@ class BackupsTest {
         assertThat(Files.getPosixFilePermissions(file))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         Archive archive = Archive.read(file, PASSPHRASE);
-        Resources saved = new Resources(new MachineView(archive.state()));
+        Resources saved = new Resources(new KeySpaceView(archive.state()));
         assertThat(saved.list(Type.USER)).extracting(user -> user.name()).containsExactly("anna");
         assertThat(archive.keys().authority().clusterId()).isEqualTo(CLUSTER);
         assertThat(archive.toString()).doesNotContain("PRIVATE");

@@ -132,18 +132,16 @@ class DispatchUsageTest {
     }
 
     @Test
-    void what_the_store_refuses_is_tried_again_ever_more_rarely() {
+    void a_write_that_is_lost_is_tried_again_ever_more_rarely() {
         bench.activeUser("u", 1);
         PlayedAgent agent = registered("w1");
-        bench.cluster.elect("m1");
         bench.cluster.hold();
         agent.usage("e1", 1, 1, 100);
         int attempts = 0;
         for (int i = 0; i < 120; i++) {
             bench.pass(Duration.ofMillis(500));
-            while (bench.cluster.commitNext()) {
-                attempts++;
-            }
+            attempts += bench.cluster.pendingCount();
+            bench.cluster.dropPending();
         }
 
         assertThat(attempts).isBetween(5, 20);

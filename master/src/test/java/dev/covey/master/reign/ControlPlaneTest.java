@@ -5,14 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.control.operations.Jobs;
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.model.Endpoint;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Role;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.Quorum;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Decoded;
@@ -74,7 +72,7 @@ class ControlPlaneTest {
         }
 
         @Override
-        public CompletionStage<Void> addLearner(PeerSpec peer) {
+        public CompletionStage<Void> addLearner(String node) {
             throw new UnsupportedOperationException();
         }
 
@@ -95,11 +93,6 @@ class ControlPlaneTest {
 
         @Override
         public CompletionStage<Void> transferLeadership(String node) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletionStage<Void> readdress(String node, List<Endpoint> addresses) {
             throw new UnsupportedOperationException();
         }
     }
@@ -177,8 +170,7 @@ class ControlPlaneTest {
     void only_the_active_master_runs_anything() {
         assertThat(plane1.epoch()).contains(new Epoch(1, 1));
         assertThat(plane2.epoch()).isEmpty();
-        assertThat(drive1.names())
-                .containsExactlyInAnyOrder("controllers 1.1", "dispatch 1.1", "compaction 1.1");
+        assertThat(drive1.names()).containsExactlyInAnyOrder("controllers 1.1", "dispatch 1.1");
         assertThat(drive2.names()).isEmpty();
         assertThat(plane1.decisions()).isNotEmpty();
     }
@@ -220,8 +212,7 @@ class ControlPlaneTest {
         settle();
 
         assertThat(plane1.epoch()).contains(new Epoch(1, 2));
-        assertThat(drive1.names())
-                .containsExactlyInAnyOrder("controllers 1.2", "dispatch 1.2", "compaction 1.2");
+        assertThat(drive1.names()).containsExactlyInAnyOrder("controllers 1.2", "dispatch 1.2");
     }
 
     @Test

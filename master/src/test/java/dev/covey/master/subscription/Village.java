@@ -61,7 +61,9 @@ public final class Village {
     /** With a cluster and the master {@code m1}. */
     public Village() {
         seed.create(
-                "village", ClusterSpec.first("").titled("Village VPN", "https://example.com/?a=ü"));
+                "village",
+                ClusterSpec.first("")
+                        .withSettings("Village VPN", "https://example.com/?a=ü", Optional.empty()));
         seed.node("m1", Role.MASTER);
     }
 

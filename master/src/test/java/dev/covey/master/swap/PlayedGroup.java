@@ -54,7 +54,7 @@ final class PlayedGroup implements Quorum {
     }
 
     @Override
-    public CompletionStage<Void> addLearner(PeerSpec peer) {
+    public CompletionStage<Void> addLearner(String node) {
         throw new UnsupportedOperationException();
     }
 
@@ -65,11 +65,6 @@ final class PlayedGroup implements Quorum {
 
     @Override
     public CompletionStage<Void> remove(String node) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletionStage<Void> readdress(String node, List<Endpoint> addresses) {
         throw new UnsupportedOperationException();
     }
 }

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trust at the doors for clients (HTTPS, etcd v3): a genuine certificate of an accepted kind whose
- * dates cover now. Nodes are judged by the policy too. As a client it accepts any master of the
- * cluster under whatever address it was dialled. Safe from any thread.
+ * Trust at the doors for clients (HTTPS): a genuine certificate of an accepted kind whose dates
+ * cover now. Nodes are judged by the policy too. As a client it accepts any master of the cluster
+ * under whatever address it was dialled. Safe from any thread.
  */
 public final class DatedTrust extends ChainTrust {
 

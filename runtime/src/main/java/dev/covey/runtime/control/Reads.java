@@ -1,12 +1,7 @@
 package dev.covey.runtime.control;
 
-import dev.covey.kv.Op;
-import dev.covey.kv.Reply;
-import dev.covey.kv.RequestId;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.SpaceState;
+import dev.covey.kv.KeySpace;
 import dev.covey.runtime.store.Condition;
-import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
 import java.util.ArrayList;
@@ -59,11 +54,6 @@ final class Reads implements View {
     }
 
     @Override
-    public long position() {
-        return view.position();
-    }
-
-    @Override
     public long incarnation() {
         return view.incarnation();
     }
@@ -82,27 +72,7 @@ final class Reads implements View {
     }
 
     @Override
-    public Optional<Outcome> outcomeOf(RequestId id) {
-        throw new IllegalStateException("a judgement does not depend on requests");
-    }
-
-    @Override
-    public Reply query(Space space, Op op) {
-        throw new IllegalStateException("a judgement reads rows only, so that it can be asserted");
-    }
-
-    @Override
-    public long revision(Space space) {
-        throw new IllegalStateException("a judgement does not depend on revisions");
-    }
-
-    @Override
-    public long floor(Space space) {
-        throw new IllegalStateException("a judgement does not depend on revisions");
-    }
-
-    @Override
-    public SpaceState space(Space space) {
+    public KeySpace keys() {
         throw new IllegalStateException("a judgement reads rows only, so that it can be asserted");
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * A member as the group knows it.
  *
- * @param node its id, see {@link PeerIds}: its certificate must carry the name in it
- * @param addresses where it listens for the group, best first; 1 to 8
+ * @param node its id
+ * @param addresses where it listens for the group, best first; up to 8
  */
 public record PeerSpec(String node, List<Endpoint> addresses) {
 
@@ -17,8 +17,8 @@ public record PeerSpec(String node, List<Endpoint> addresses) {
 
     public PeerSpec {
         addresses = List.copyOf(addresses);
-        PeerIds.check("node", node);
-        Check.range("addresses", addresses.size(), 1, MOST_ADDRESSES);
+        Check.id("node", node);
+        Check.range("addresses", addresses.size(), 0, MOST_ADDRESSES);
     }
 
     /** A member with one address. */

@@ -1,7 +1,5 @@
 package dev.covey.runtime.quorum;
 
-import dev.covey.model.Endpoint;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -20,25 +18,13 @@ public interface Quorum {
     /** The group as this member knows it now. */
     QuorumView view();
 
-    /** The last entry of this member's log, whether a majority has it or not. */
-    default LogEnd end() {
-        QuorumView now = view();
-        return new LogEnd(now.term(), now.committed());
-    }
-
-    /**
-     * Lets a member in without a vote. It must be running and waiting to be let in; one that does
-     * not answer is rolled back.
-     */
-    CompletionStage<Void> addLearner(PeerSpec peer);
+    /** Adds a member without a vote. The node starts its copy as soon as it hears of that. */
+    CompletionStage<Void> addLearner(String node);
 
     /** Whether a member, as the leader sees it, lacks next to nothing. False if not asked there. */
     boolean caughtUp(String node);
 
-    /**
-     * Gives learners a vote, all in one step. They must have caught up. More than one at a time
-     * only from a single voter, so that a group of two need never exist.
-     */
+    /** Gives learners a vote, one right after the other. All of them must have caught up. */
     CompletionStage<Void> promote(Set<String> nodes);
 
     /**
@@ -52,7 +38,4 @@ public interface Quorum {
      * leader. Succeeds once the other leads.
      */
     CompletionStage<Void> transferLeadership(String node);
-
-    /** Says where a member listens from now on. */
-    CompletionStage<Void> readdress(String node, List<Endpoint> addresses);
 }

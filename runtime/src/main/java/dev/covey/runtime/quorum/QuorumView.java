@@ -49,13 +49,6 @@ public record QuorumView(
         return new QuorumView(self, leader, term, applied, committed, others, changing);
     }
 
-    /** Whether this member waits for another one that leaves, and will be the only one then. */
-    public boolean isLeftWaiting() {
-        return changing
-                && leader.isEmpty()
-                && voters().stream().map(Member::node).toList().equals(List.of(self));
-    }
-
     /** Whether a member is there, as far as this one knows: only the leader knows who is silent. */
     public boolean answers(Member member) {
         boolean asked = leader.filter(self::equals).isPresent();

@@ -23,7 +23,7 @@ public sealed interface Batch {
     record Bookmark(long revision) implements Batch {}
 
     /**
-     * The consumer was too slow and the watch is over: list again.
+     * The consumer failed and the watch is over: list again.
      *
      * @param delivered the last revision up to which everything was delivered
      */

@@ -1,11 +1,8 @@
 package dev.covey.runtime.store;
 
 import dev.covey.kv.Commit;
-import dev.covey.kv.Event;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.SpaceState;
-import dev.covey.kv.machine.State;
+import dev.covey.kv.KeySpace;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -21,11 +18,8 @@ class Feed implements Watch {
     /** About how many events are looked up before the state is looked at again. */
     private static final int CHUNK = 256;
 
-    /** How far a watch that had once caught up may fall behind, in revisions. */
-    static final int MAX_LAG = 65_536;
-
-    private final Subject subject;
-    private final Supplier<State> states;
+    private final KeyRange keys;
+    private final Supplier<KeySpace> states;
     private final Consumer<Batch> consumer;
     private final Executor executor;
     private final Wakeup wakeup;
@@ -35,28 +29,14 @@ class Feed implements Watch {
     /** Everything up to this revision is delivered. Written only while the step runs. */
     private volatile long delivered;
 
-    private boolean caughtUp;
-
-    /** What is watched. */
-    record Subject(Space space, KeyRange keys) {
-        boolean touchedBy(Commit commit) {
-            for (Event event : commit.events()) {
-                if (keys.contains(event.key())) {
-                    return true;
-                }
-            }
-            return false;
-        }
-    }
-
     Feed(
-            Subject subject,
+            KeyRange keys,
             long after,
-            Supplier<State> states,
+            Supplier<KeySpace> states,
             Consumer<Batch> consumer,
             Executor executor) {
-        this.subject = subject;
-        this.delivered = Math.max(0, after);
+        this.keys = keys;
+        this.delivered = Math.max(KeySpace.EMPTY.revision(), after);
         this.states = states;
         this.consumer = consumer;
         this.executor = executor;
@@ -69,12 +49,8 @@ class Feed implements Watch {
 
     /** Skips a commit that touches nothing watched without waking anybody. */
     void offer(Commit commit) {
-        if (commit.space() != subject.space()) {
-            return;
-        }
-        boolean skipped =
-                !subject.touchedBy(commit) && wakeup.unlessRunning(() -> skip(commit.revision()));
-        if (!skipped) {
+        boolean touched = commit.events().stream().anyMatch(event -> keys.contains(event.key()));
+        if (touched || !wakeup.unlessRunning(() -> skip(commit.revision()))) {
             wake();
         }
     }
@@ -109,17 +85,16 @@ class Feed implements Watch {
 
     private void deliver() {
         while (!closed) {
-            SpaceState space = states.get().space(subject.space());
+            KeySpace space = states.get();
             long behind = space.revision() - delivered;
             if (behind <= 0) {
-                caughtUp = true;
+
                 bookmark(space.revision());
                 return;
             }
-            if (!space.remembersAfter(delivered)) {
+            if (delivered < space.floor()) {
                 end(new Batch.Compacted(space.floor()));
-            } else if (caughtUp && behind > MAX_LAG) {
-                end(new Batch.CutOff(delivered));
+
             } else if (deliverFrom(space)) {
                 executor.execute(this::wake); // who waits for the same thread has its turn first
                 return;
@@ -128,8 +103,8 @@ class Feed implements Watch {
     }
 
     /** Delivers a piece; returns whether the state has more. */
-    private boolean deliverFrom(SpaceState space) {
-        List<Commit> commits = space.commitsAfter(delivered, subject.keys(), CHUNK);
+    private boolean deliverFrom(KeySpace space) {
+        List<Commit> commits = space.commitsAfter(delivered, keys, CHUNK);
         int events = 0;
         for (Commit commit : commits) {
             if (closed) {

@@ -1,6 +1,5 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.RequestId;
 import java.util.Optional;
 
 /** What became of a transaction. */
@@ -9,7 +8,7 @@ public sealed interface Outcome {
     /**
      * It was committed.
      *
-     * @param revision of the system space after it
+     * @param revision after it
      * @param repeated whether it had been committed before under the same request id
      */
     record Done(long revision, boolean repeated) implements Outcome {}
@@ -29,13 +28,4 @@ public sealed interface Outcome {
      * be sent again, under the same id.
      */
     record Unknown(Optional<RequestId> id) implements Outcome {}
-
-    /** What an answer means to the transaction it answers. */
-    static Outcome of(Transaction transaction, Answer answer) {
-        return switch (answer) {
-            case Answer.Replied(var reply) -> Translation.outcome(transaction, reply);
-            case Answer.NotLeader(var leader) -> new NotLeader(leader);
-            case Answer.Unknown _ -> new Unknown(Optional.ofNullable(transaction.requestId()));
-        };
-    }
 }

@@ -4,7 +4,7 @@ import dev.covey.kv.KeyValue;
 import java.util.Arrays;
 
 /**
- * One row of the system space.
+ * One row.
  *
  * @param value never to be written to
  * @param createRevision the revision that made the row
@@ -14,7 +14,7 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent") // the bytes are shared with the store, not copied
 public record Row(String key, byte[] value, long createRevision, long modRevision, long version) {
 
-    /** The row that a key of the system space holds. */
+    /** The row that a key holds. */
     public static Row of(KeyValue kv) {
         return new Row(
                 kv.key().utf8(),

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record RowChange(String key, Optional<Row> row, Optional<Row> previous) {
 
-    /** The change that an event of the system space tells of. */
+    /** The change that an event tells of. */
     public static RowChange of(Event event) {
         return new RowChange(
                 event.key().utf8(),

@@ -1,8 +1,5 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Limits;
-import dev.covey.kv.Refusal;
-import dev.covey.kv.RequestId;
 import dev.covey.model.Epoch;
 import java.util.Optional;
 
@@ -15,8 +12,7 @@ public sealed interface StoreRefusal {
     /**
      * Something that the transaction read has changed: read again and judge afresh.
      *
-     * @param failed the first condition that did not hold; empty in the remembered answer to a
-     *     repeated request
+     * @param failed the first condition that did not hold; empty if all hold again by now
      */
     record Conflict(Optional<Condition> failed) implements StoreRefusal {
         /** The row or prefix that moved. */
@@ -51,7 +47,7 @@ public sealed interface StoreRefusal {
         @Override
         public String message() {
             return "Expected a change of at most %d bytes, but it has %d. Split it."
-                    .formatted(Limits.MAX_REQUEST_BYTES, bytes);
+                    .formatted(Transaction.MAX_BYTES, bytes);
         }
     }
 
@@ -60,7 +56,7 @@ public sealed interface StoreRefusal {
         @Override
         public String message() {
             return "Expected at most %d conditions and changes, but there are %d. Split them."
-                    .formatted(Limits.MAX_OPS, found);
+                    .formatted(Transaction.MAX_CHANGES, found);
         }
     }
 
@@ -68,7 +64,7 @@ public sealed interface StoreRefusal {
     record NoSpace(long used, long quota) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected room in the store, but %d of %d bytes are used. Delete and compact."
+            return "Expected room in the store, but %d of %d bytes are used. Delete something."
                     .formatted(used, quota);
         }
     }
@@ -84,10 +80,12 @@ public sealed interface StoreRefusal {
     }
 
     /** The transaction makes no sense, such as one row changed twice: a mistake of its maker. */
-    record Malformed(Refusal refusal) implements StoreRefusal {
+    record Malformed(String key) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected a well-formed change, but it was refused: " + refusal + ".";
+            return "Expected a well-formed change, but '"
+                    + key
+                    + "' is empty, reserved or repeated.";
         }
     }
 }

@@ -1,19 +1,16 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Request;
-import dev.covey.kv.RequestId;
 import dev.covey.model.Epoch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes to rows of the system space, done all at one revision if every condition holds. At most
- * 128 conditions and 128 changes, each row changed once, 1.5 MiB in all.
+ * Changes to rows, done all at one revision if every condition holds. Each row may be changed once.
  *
  * @param epoch what a controller acts under: refused unless it is that of the stored claim
  * @param requestId makes the transaction repeatable once
  * @param actor who asked, such as {@code admin:ada} or {@code controller:placement}
- * @param reason why, in a few words; both are only for whoever reads the log
+ * @param reason why, in a few words; both are only for diagnostics
  */
 public record Transaction(
         List<Condition> conditions,
@@ -22,6 +19,12 @@ public record Transaction(
         @Nullable RequestId requestId,
         String actor,
         String reason) {
+
+    /** The most changes, and the most conditions, of one transaction. */
+    public static final int MAX_CHANGES = 2048;
+
+    /** The most bytes in the keys and values of its changes. */
+    public static final int MAX_BYTES = 1536 * 1024;
 
     /** Copies the lists. */
     public Transaction {
@@ -43,10 +46,5 @@ public record Transaction(
     /** The same transaction under a request id. */
     public Transaction withId(RequestId id) {
         return new Transaction(conditions, changes, epoch, id, actor, reason);
-    }
-
-    /** What goes into the log. */
-    public Request toRequest() {
-        return Translation.request(this);
     }
 }

@@ -2,50 +2,36 @@ package dev.covey.runtime.store;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Op;
-import dev.covey.kv.Reply;
-import dev.covey.kv.RequestId;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.SpaceState;
+import dev.covey.kv.KeySpace;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The store at one moment. Immutable; costs nothing to keep for a while. Safe for use by many
- * threads.
- */
+/** The rows at one revision. Immutable, thread-safe and cheap to keep. */
 public interface View {
 
-    /** The revision of the system space. */
+    /** Returns the revision of the last change. */
     long revision();
-
-    /**
-     * How many requests the store had handled. A {@link RequestId} made from this view takes it as
-     * its {@code since}.
-     */
-    long position();
 
     /** Rises with every restore, forced recovery and promotion; from 1. */
     long incarnation();
 
-    /** One row of the system space. */
+    /** Returns one row. */
     Optional<Row> get(String key);
 
-    /** The rows of the system space under a prefix, ordered by key. */
+    /** Returns the rows under a prefix, ordered by key. */
     List<Row> list(String prefix);
 
     /**
-     * Some rows of the system space under a prefix, ordered by key.
+     * Returns one page of the rows under a prefix, ordered by key.
      *
-     * @param after the key behind which they begin; empty for the first of the prefix
-     * @param most how many at most
+     * @param after the last key of the previous page; empty for the first page
      */
-    default List<Row> list(String prefix, String after, int most) {
+    default List<Row> list(String prefix, String after, int limit) {
         Bytes from = Bytes.of(after.isEmpty() ? prefix : after + '\0');
-        KeyRange range = new KeyRange(from, KeyRange.prefix(Bytes.of(prefix)).end());
-        return space(Space.SYSTEM).list(range, most).stream().map(Row::of).toList();
+        KeyRange range = new KeyRange(from, KeySpaceView.range(prefix).end());
+        return keys().list(range, limit).stream().map(Row::of).toList();
     }
 
     /** The ids of the resources of a kind, ordered. */
@@ -53,25 +39,20 @@ public interface View {
         return list(Key.specPrefix(kind)).stream().map(Row::id).toList();
     }
 
-    /**
-     * What became of an earlier request with this id, if the store still knows: empty for an id
-     * that is new. Ask this before judging a request that carries an id.
-     */
-    Optional<Outcome> outcomeOf(RequestId id);
+    /** Returns what became of an earlier request with this id; empty if the id is new. */
+    default Optional<Outcome> outcomeOf(RequestId id) {
+        return RequestLog.outcome(keys(), id);
+    }
+
+    /** Evaluates a condition as a transaction at this revision would. */
+    default boolean holds(Condition condition) {
+        return PreparedTransaction.compares(condition).stream().allMatch(keys()::holds);
+    }
 
     /**
-     * Runs an operation that only reads, in either space.
+     * Returns the keys and their history.
      *
-     * @throws IllegalArgumentException if the operation could write
+     * @throws IllegalStateException in a controller, whose reads must all become conditions
      */
-    Reply query(Space space, Op op);
-
-    /** The revision of a space. */
-    long revision(Space space);
-
-    /** The compaction floor of a space: the lowest revision that can still be read. */
-    long floor(Space space);
-
-    /** All of a space: its keys, history, leases and numbers. */
-    SpaceState space(Space space);
+    KeySpace keys();
 }

@@ -2,11 +2,9 @@ package dev.covey.runtime.store;
 
 import dev.covey.kv.Commit;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.State;
+import dev.covey.kv.KeySpace;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -14,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The watches of one member. Each reads on from its own revision in the history that the machine
+ * The watches of one member. Each reads on from its own revision in the history that the key space
  * keeps anyway, so a slow one costs no memory and every one can begin in the past. Safe for use by
  * many threads.
  */
@@ -23,17 +21,17 @@ public final class Watches implements AutoCloseable {
     /** Most watches of one member. */
     static final int MAX_WATCHES = 10_000;
 
-    private final Supplier<State> states;
+    private final Supplier<KeySpace> states;
     private final Executor executor;
     private final Set<Feed> feeds = ConcurrentHashMap.newKeySet();
 
     /**
-     * Watches over a machine.
+     * Watches over a key space.
      *
      * @param states gives the present state
      * @param executor runs the consumers; may run them at once
      */
-    public Watches(Supplier<State> states, Executor executor) {
+    public Watches(Supplier<KeySpace> states, Executor executor) {
         this.states = states;
         this.executor = executor;
     }
@@ -43,17 +41,7 @@ public final class Watches implements AutoCloseable {
      *
      * @throws ProblemException if there are too many already
      */
-    public Watch open(Space space, KeyRange keys, long after, Consumer<Batch> consumer) {
-        return open(space, keys, after, consumer, executor);
-    }
-
-    /**
-     * Begins a watch whose consumer runs elsewhere; see {@link Store#watch}.
-     *
-     * @throws ProblemException if there are too many already
-     */
-    public Watch open(
-            Space space, KeyRange keys, long after, Consumer<Batch> consumer, Executor on) {
+    public Watch open(KeyRange keys, long after, Consumer<Batch> consumer) {
         if (feeds.size() >= MAX_WATCHES) {
             throw new ProblemException(
                     new Problem.LimitReached(
@@ -62,7 +50,7 @@ public final class Watches implements AutoCloseable {
                                     .formatted(MAX_WATCHES)));
         }
         Feed feed =
-                new Feed(new Feed.Subject(space, keys), after, states, consumer, on) {
+                new Feed(keys, after, states, consumer, executor) {
                     @Override
                     public void close() {
                         feeds.remove(this);
@@ -74,16 +62,16 @@ public final class Watches implements AutoCloseable {
         return feed;
     }
 
-    /** Tells the watches what was just applied; the machine's state must hold it already. */
-    public void published(List<Commit> commits) {
-        for (Commit commit : commits) {
+    /** Tells the watches that the supplier has moved on from a revision. */
+    public void advancedFrom(long revision) {
+        KeySpace keys = states.get();
+        if (revision < keys.floor()) {
+            feeds.forEach(Feed::wake);
+            return;
+        }
+        for (Commit commit : keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
             feeds.forEach(feed -> feed.offer(commit));
         }
-    }
-
-    /** Has every watch look for itself, after the machine was restored from a snapshot. */
-    public void restored() {
-        feeds.forEach(Feed::wake);
     }
 
     /** How many watches there are. */

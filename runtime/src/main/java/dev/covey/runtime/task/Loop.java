@@ -72,11 +72,16 @@ public final class Loop implements AutoCloseable {
         }
     }
 
+    /** Ends after the current step, without waiting for it. */
+    public void stop() {
+        stopped = true;
+        LockSupport.unpark(thread);
+    }
+
     /** Ends after the current step; returns when it has ended or after five seconds. */
     @Override
     public void close() {
-        stopped = true;
-        LockSupport.unpark(thread);
+        stop();
         try {
             if (!thread.equals(Thread.currentThread()) && thread.getState() != Thread.State.NEW) {
                 thread.join(Duration.ofSeconds(5));

@@ -51,6 +51,15 @@ public final class Tasks implements Executor, AutoCloseable {
         on(heavy, task);
     }
 
+    /** Like {@link #execute}, but after closing it runs the task here, so that no caller hangs. */
+    public void deliver(Runnable result) {
+        try {
+            threads.execute(() -> guarded(result));
+        } catch (RejectedExecutionException e) {
+            guarded(result);
+        }
+    }
+
     private static void on(Executor threads, Runnable task) {
         try {
             threads.execute(() -> guarded(task));

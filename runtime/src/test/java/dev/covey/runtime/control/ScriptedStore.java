@@ -1,24 +1,16 @@
 package dev.covey.runtime.control;
 
 import dev.covey.kv.Bytes;
-import dev.covey.kv.Commit;
-import dev.covey.kv.Event;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.Op;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Request;
-import dev.covey.kv.RequestId;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.SpaceState;
+import dev.covey.kv.KeySpace;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.Answer;
 import dev.covey.runtime.store.Batch;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Condition;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.Leadership;
 import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
@@ -29,12 +21,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -51,11 +40,11 @@ public final class ScriptedStore implements Store, Leadership {
         HELD
     }
 
-    private final NavigableMap<String, Row> rows = new TreeMap<>();
+    private KeySpace keys = KeySpace.EMPTY;
     private final List<Consumer<Batch>> watchers = new ArrayList<>();
     private final Deque<Fate> fates = new ArrayDeque<>();
     private final Deque<Runnable> held = new ArrayDeque<>();
-    private long revision = 1;
+
     private Epoch claimed;
 
     /** All transactions that were given to it. */
@@ -126,120 +115,23 @@ public final class ScriptedStore implements Store, Leadership {
             return new Outcome.Refused(new StoreRefusal.StaleEpoch(Optional.of(claimed)));
         }
         Optional<Condition> failed =
-                transaction.conditions().stream().filter(c -> !holds(c)).findFirst();
+                transaction.conditions().stream().filter(c -> !view().holds(c)).findFirst();
         if (failed.isPresent()) {
             return new Outcome.Refused(new StoreRefusal.Conflict(failed));
         }
         apply(transaction.changes());
-        return new Outcome.Done(revision, false);
-    }
-
-    private boolean holds(Condition condition) {
-        return switch (condition) {
-            case Condition.RowAt(String key, long at) ->
-                    Optional.ofNullable(rows.get(key)).map(Row::modRevision).orElse(0L) == at;
-            case Condition.PrefixUnchanged(String prefix, long since) ->
-                    rows.values().stream()
-                            .noneMatch(r -> r.key().startsWith(prefix) && r.modRevision() > since);
-        };
+        return new Outcome.Done(keys.revision(), false);
     }
 
     private void apply(List<Change> changes) {
-        revision++;
-        List<Event> events = new ArrayList<>();
-        for (Change change : changes) {
-            Row old = rows.get(change.key());
-            KeyValue before = old == null ? null : kv(old);
-            switch (change) {
-                case Change.Put(String key, byte[] value) -> {
-                    Row row =
-                            new Row(
-                                    key,
-                                    value,
-                                    old == null ? revision : old.createRevision(),
-                                    revision,
-                                    old == null ? 1 : old.version() + 1);
-                    rows.put(key, row);
-                    events.add(new Event(Event.Kind.PUT, kv(row), before));
-                }
-                case Change.Delete(String key) -> {
-                    if (old != null) {
-                        rows.remove(key);
-                        events.add(new Event(Event.Kind.DELETE, kv(old), before));
-                    }
-                }
-            }
-        }
-        tellWatchers(new Batch.Changes(new Commit(Space.SYSTEM, revision, events)));
-    }
-
-    private static KeyValue kv(Row row) {
-        return new KeyValue(
-                Bytes.of(row.key()),
-                Bytes.wrap(row.value()),
-                row.createRevision(),
-                row.modRevision(),
-                row.version(),
-                0);
+        keys = keys.apply(PreparedTransaction.writes(changes));
+        keys.commitsAfter(keys.revision() - 1, KeyRange.all(), 1)
+                .forEach(commit -> tellWatchers(new Batch.Changes(commit)));
     }
 
     @Override
     public View view() {
-        NavigableMap<String, Row> copy = new TreeMap<>(rows);
-        long at = revision;
-        return new View() {
-            @Override
-            public long revision() {
-                return at;
-            }
-
-            @Override
-            public long position() {
-                return at;
-            }
-
-            @Override
-            public long incarnation() {
-                return 1;
-            }
-
-            @Override
-            public Optional<Row> get(String key) {
-                return Optional.ofNullable(copy.get(key));
-            }
-
-            @Override
-            public List<Row> list(String prefix) {
-                return copy.tailMap(prefix).values().stream()
-                        .takeWhile(r -> r.key().startsWith(prefix))
-                        .toList();
-            }
-
-            @Override
-            public Optional<Outcome> outcomeOf(RequestId id) {
-                return Optional.empty();
-            }
-
-            @Override
-            public Reply query(Space space, Op op) {
-                throw new UnsupportedOperationException();
-            }
-
-            @Override
-            public SpaceState space(Space space) {
-                throw new UnsupportedOperationException();
-            }
-
-            @Override
-            public long revision(Space space) {
-                return at;
-            }
-
-            @Override
-            public long floor(Space space) {
-                return 0;
-            }
-        };
+        return new KeySpaceView(keys);
     }
 
     @Override
@@ -248,17 +140,12 @@ public final class ScriptedStore implements Store, Leadership {
     }
 
     @Override
-    public CompletionStage<Answer> execute(Request request) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Watch watch(Space space, KeyRange keys, long after, Consumer<Batch> consumer) {
+    public Watch watch(KeyRange range, long after, Consumer<Batch> consumer) {
         watchers.add(consumer);
         return new Watch() {
             @Override
             public void requestBookmark() {
-                consumer.accept(new Batch.Bookmark(revision));
+                consumer.accept(new Batch.Bookmark(keys.revision()));
             }
 
             @Override
@@ -266,12 +153,6 @@ public final class ScriptedStore implements Store, Leadership {
                 watchers.remove(consumer);
             }
         };
-    }
-
-    @Override
-    public Watch watch(
-            Space space, KeyRange keys, long after, Consumer<Batch> consumer, Executor on) {
-        return watch(space, keys, after, consumer);
     }
 
     @Override

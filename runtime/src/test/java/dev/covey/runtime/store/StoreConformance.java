@@ -1,44 +1,28 @@
 package dev.covey.runtime.store;
 
-import static dev.covey.runtime.store.Words.at;
 import static dev.covey.runtime.store.Words.change;
-import static dev.covey.runtime.store.Words.compaction;
 import static dev.covey.runtime.store.Words.delete;
 import static dev.covey.runtime.store.Words.done;
 import static dev.covey.runtime.store.Words.get;
 import static dev.covey.runtime.store.Words.keys;
 import static dev.covey.runtime.store.Words.put;
 import static dev.covey.runtime.store.Words.refused;
-import static dev.covey.runtime.store.Words.reply;
 import static dev.covey.runtime.store.Words.text;
-import static dev.covey.runtime.store.Words.userPut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.Command;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.Limits;
-import dev.covey.kv.Op;
-import dev.covey.kv.Refusal;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Request;
-import dev.covey.kv.RequestId;
-import dev.covey.kv.Result;
-import dev.covey.kv.Space;
-import dev.covey.kv.machine.SpaceState;
 import dev.covey.model.Epoch;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a store keeps. Each test begins with a store of its own that leads and is active. */
+/** What a store keeps. Each test begins with an active store that has no rows. */
 public abstract class StoreConformance {
+
+    private final String requestId = UUID.randomUUID().toString();
 
     /** The door of an active leader over an empty store. The same one within a test. */
     protected abstract Store store();
@@ -75,7 +59,7 @@ public abstract class StoreConformance {
         View before = store().view();
         done(store(), put("a", "2"), put("b", "1"));
         done(store(), delete("a"));
-        get(store().execute(compaction(store().view().revision())));
+
         assertThat(text(before, "a")).isEqualTo("1");
         assertThat(keys(before, "")).containsExactly("a");
         assertThat(keys(store().view(), "")).containsExactly("b");
@@ -131,66 +115,21 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void whatIsOldCanBeReadUntilItIsCompacted() {
-        long first = done(store(), put("a", "1"));
-        long second = done(store(), put("a", "2"));
-        long third = done(store(), delete("a"));
-        assertThat(valueAt("a", first)).isEqualTo("1");
-        assertThat(valueAt("a", second)).isEqualTo("2");
-        assertThat(valueAt("a", third)).isEmpty();
-        reply(store(), compaction(second));
-        assertThat(valueAt("a", second)).isEqualTo("2");
-        assertThat(store().view().query(Space.SYSTEM, at("a", first)))
-                .isEqualTo(new Reply.Refused(new Refusal.Compacted(first, second)));
-        assertThat(reply(store(), compaction(first)))
-                .isEqualTo(new Reply.Refused(new Refusal.Compacted(first, second)));
-        assertThat(reply(store(), compaction(99)))
-                .isEqualTo(new Reply.Refused(new Refusal.FutureRevision(99, third)));
-    }
-
-    private String valueAt(String key, long revision) {
-        Reply reply = store().view().query(Space.SYSTEM, at(key, revision));
-        Result.Found found = (Result.Found) ((Reply.Applied) reply).result();
-        return found.keys().isEmpty() ? "" : found.keys().getFirst().value().utf8();
-    }
-
-    @Test
-    void theTwoSpacesDoNotSeeEachOther() {
-        long before = store().view().revision();
-        assertThat(reply(store(), userPut("a", "user"))).isInstanceOf(Reply.Applied.class);
-        assertThat(store().view().revision()).isEqualTo(before);
-        assertThat(store().view().get("a")).isEmpty();
-        done(store(), put("a", "system"));
-        Reply reply = store().view().query(Space.USER, at("a", 0));
-        Result.Found found = (Result.Found) ((Reply.Applied) reply).result();
-        assertThat(found.keys().getFirst().value()).isEqualTo(Bytes.of("user"));
-        reply(store(), compaction(store().view().revision()));
-        Op all = Op.DeleteRange.of(KeyRange.all());
-        reply(store(), Request.of(Space.USER, all));
-        assertThat(text(store().view(), "a")).isEqualTo("system");
-    }
-
-    @Test
-    void theKeysOfALeaseGoWithItOnEveryMember() {
-        reply(store(), Request.of(new Command.GrantLease(Space.USER, 7, 60)));
-        Op.Put put = new Op.Put(Bytes.of("a"), Bytes.EMPTY, 7, false, false, false);
-        reply(store(), Request.of(Space.USER, put));
-        for (Store member : members()) {
-            SpaceState space = get(member.confirmedView()).space(Space.USER);
-            assertThat(space.leases().keysOf(7)).containsExactly(Bytes.of("a"));
-            assertThat(space.leases().secondsOf(7)).isEqualTo(60);
-        }
-        reply(store(), Request.of(new Command.RevokeLease(Space.USER, 7)));
-        for (Store member : members()) {
-            SpaceState space = get(member.confirmedView()).space(Space.USER);
-            assertThat(space.leases().all()).isEmpty();
-            assertThat(space.get(Bytes.of("a"))).isNull();
+    void aConditionOnAPrefixOfAnyDepthSeesPutsAndDeletions() {
+        for (String prefix : List.of("", "r", "r/", "r/us", "r/user/", "r/user/x", "r/user/x/")) {
+            for (Change change : List.of(put("r/user/x/y", "1"), delete("r/user/x/y"))) {
+                Condition unchanged =
+                        new Condition.PrefixUnchanged(prefix, store().view().revision());
+                done(store(), change(unchanged, change));
+                assertThat(refused(store(), change(unchanged, put("q", "1"))))
+                        .isEqualTo(new StoreRefusal.Conflict(Optional.of(unchanged)));
+            }
         }
     }
 
     @Test
     void aRequestIdIsAppliedOnce() {
-        RequestId id = RequestId.of("test", "1", Words.bytes(3), store().view().position());
+        RequestId id = RequestId.of("test", requestId, Words.bytes(3), store().view().revision());
         assertThat(store().view().outcomeOf(id)).isEmpty();
         long revision = done(store(), change(put("a", "1")).withId(id));
         done(store(), put("a", "2"));
@@ -202,10 +141,10 @@ public abstract class StoreConformance {
 
     @Test
     void aRequestIdIsRefusedForAnythingElse() {
-        long position = store().view().position();
-        RequestId id = RequestId.of("test", "1", Words.bytes(3), position);
-        RequestId other = RequestId.of("test", "1", Words.bytes(4), position);
-        RequestId stranger = RequestId.of("another", "1", Words.bytes(4), position);
+        long position = store().view().revision();
+        RequestId id = RequestId.of("test", requestId, Words.bytes(3), position);
+        RequestId other = RequestId.of("test", requestId, Words.bytes(4), position);
+        RequestId stranger = RequestId.of("another", requestId, Words.bytes(4), position);
         done(store(), change(put("a", "1")).withId(id));
         assertThat(refused(store(), change(put("a", "2")).withId(other)))
                 .isEqualTo(new StoreRefusal.RequestIdReused(other));
@@ -215,7 +154,7 @@ public abstract class StoreConformance {
 
     @Test
     void aRefusedTransactionMayBeBuiltAnewUnderTheSameId() {
-        RequestId id = RequestId.of("test", "1", Words.bytes(3), store().view().position());
+        RequestId id = RequestId.of("test", requestId, Words.bytes(3), store().view().revision());
         Condition absent = new Condition.RowAt("a", 0);
         done(store(), put("a", "1"));
         assertThat(refused(store(), change(absent, put("a", "2")).withId(id)))
@@ -226,33 +165,6 @@ public abstract class StoreConformance {
         assertThat(get(store().commit(change(absent, put("a", "3")).withId(id))))
                 .isEqualTo(new Outcome.Done(store().view().revision(), true));
         assertThat(text(store().view(), "a")).isEqualTo("2");
-    }
-
-    @Test
-    void aForgottenRequestIdIsUnknownAndNotAppliedAgain() {
-        RequestId old = RequestId.of("test", "old", Words.bytes(3), store().view().position());
-        done(store(), change(put("a", "1")).withId(old));
-        done(store(), put("a", "2"));
-        fillMemory();
-        assertThat(get(store().commit(change(put("a", "1")).withId(old))))
-                .isEqualTo(new Outcome.Unknown(Optional.of(old)));
-        assertThat(store().view().outcomeOf(old)).contains(new Outcome.Unknown(Optional.of(old)));
-        assertThat(text(store().view(), "a")).isEqualTo("2");
-        RequestId fresh = RequestId.of("test", "new", Words.bytes(3), store().view().position());
-        done(store(), change(put("a", "3")).withId(fresh));
-    }
-
-    private void fillMemory() {
-        long since = store().view().position();
-        Deque<CompletionStage<Outcome>> underWay = new ArrayDeque<>();
-        for (int i = 0; i < Limits.MAX_REMEMBERED; i++) {
-            RequestId id = new RequestId("filler", Integer.toString(i), 0, since);
-            underWay.add(store().commit(change(put("b", "")).withId(id)));
-            if (underWay.size() > 256) {
-                assertThat(get(underWay.remove())).isInstanceOf(Outcome.Done.class);
-            }
-        }
-        underWay.forEach(stage -> assertThat(get(stage)).isInstanceOf(Outcome.Done.class));
     }
 
     @Test
@@ -272,17 +184,19 @@ public abstract class StoreConformance {
 
     @Test
     void limitsHoldAtTheirEdge() {
-        done(store(), puts(Limits.MAX_OPS));
-        assertThat(refused(store(), change(puts(Limits.MAX_OPS + 1))))
-                .isEqualTo(new StoreRefusal.TooMany(Limits.MAX_OPS + 1));
-        int most = Limits.MAX_REQUEST_BYTES - 100;
+        done(store(), puts(Transaction.MAX_CHANGES));
+        assertThat(refused(store(), change(puts(Transaction.MAX_CHANGES + 1))))
+                .isEqualTo(new StoreRefusal.TooMany(Transaction.MAX_CHANGES + 1));
+        int most = Transaction.MAX_BYTES - 100;
         done(store(), new Change.Put("big", Words.bytes(most)));
         assertThat(refused(store(), change(new Change.Put("big", Words.bytes(most + 100)))))
                 .isInstanceOf(StoreRefusal.TooLarge.class);
         assertThat(refused(store(), change(put("a", "1"), put("a", "2"))))
-                .isEqualTo(new StoreRefusal.Malformed(new Refusal.DuplicateKey(Bytes.of("a"))));
+                .isEqualTo(new StoreRefusal.Malformed("a"));
         assertThat(refused(store(), change(put("", "1"))))
-                .isEqualTo(new StoreRefusal.Malformed(new Refusal.EmptyKey()));
+                .isEqualTo(new StoreRefusal.Malformed(""));
+        assertThat(refused(store(), change(put("~claim", "1"))))
+                .isEqualTo(new StoreRefusal.Malformed("~claim"));
         assertThat(store().view().get("big").orElseThrow().version()).isEqualTo(1);
     }
 

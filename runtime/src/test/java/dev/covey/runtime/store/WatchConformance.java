@@ -1,24 +1,21 @@
 package dev.covey.runtime.store;
 
-import static dev.covey.runtime.store.Words.compaction;
 import static dev.covey.runtime.store.Words.delete;
 import static dev.covey.runtime.store.Words.done;
 import static dev.covey.runtime.store.Words.get;
 import static dev.covey.runtime.store.Words.put;
-import static dev.covey.runtime.store.Words.reply;
-import static dev.covey.runtime.store.Words.userPut;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.kv.Event;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.Space;
+import dev.covey.kv.KeySpace;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * What the watches of a store keep: ordered, unique, reliable, atomic, resumable and bookmarkable,
- * in the words of etcd's API guarantees. Each test begins with a store of its own.
+ * in the words of etcd's API guarantees. Each test begins with a store that has no rows.
  */
 public abstract class WatchConformance {
 
@@ -37,6 +34,12 @@ public abstract class WatchConformance {
     }
 
     private final Recorder recorder = new Recorder();
+    private long start;
+
+    @BeforeEach
+    void noteTheRevision() {
+        start = store().view().revision();
+    }
 
     @Test
     void everyMemberTellsEveryRevisionOnceAndInOrder() {
@@ -44,7 +47,7 @@ public abstract class WatchConformance {
         for (Store member : members()) {
             Recorder each = new Recorder();
             recorders.add(each);
-            member.watch(0, "", each);
+            member.watch(start, "", each);
         }
         List<Long> revisions = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
@@ -58,7 +61,7 @@ public abstract class WatchConformance {
 
     @Test
     void theChangesOfATransactionAreToldTogether() {
-        store().watch(0, "w/", recorder);
+        store().watch(start, "w/", recorder);
         done(store(), put("w/a", "1"));
         long last = done(store(), put("w/b", "1"), delete("w/a"), put("x", "1"));
         recorder.awaitRevision(last);
@@ -74,18 +77,15 @@ public abstract class WatchConformance {
 
     @Test
     void onlyWhatIsWatchedIsTold() {
-        store().watch(0, "w/", recorder);
-        Recorder user = new Recorder();
-        store().watch(Space.USER, KeyRange.all(), 0, user);
+        store().watch(start, "w/", recorder);
+
         done(store(), put("v/a", "1"));
         long first = done(store(), put("w/a", "1"));
-        reply(store(), userPut("w/a", "1"));
+
         done(store(), put("w0", "1"));
         long last = done(store(), delete("w/a"));
         recorder.awaitRevision(last);
         assertThat(recorder.revisions()).containsExactly(first, last);
-        user.awaitRevision(2);
-        assertThat(user.revisions()).containsExactly(2L);
     }
 
     @Test
@@ -112,7 +112,7 @@ public abstract class WatchConformance {
 
     @Test
     void aBookmarkComesAfterEverythingBeforeIt() {
-        Watch watch = store().watch(0, "a", recorder);
+        Watch watch = store().watch(start, "a", recorder);
         long first = done(store(), put("a", "1"));
         long second = done(store(), put("b", "1"));
         watch.requestBookmark();
@@ -124,36 +124,35 @@ public abstract class WatchConformance {
 
     @Test
     void whatIsCompactedIsSaidToBe() {
-        long first = done(store(), put("a", "1"));
-        done(store(), put("a", "2"));
-        long third = done(store(), put("a", "3"));
-        reply(store(), compaction(third));
-        store().watch(first, "a", recorder);
+        for (int i = 0; i <= KeySpace.MAX_HISTORY_BYTES >> 20; i++) {
+            done(store(), new Change.Put("a", Words.bytes(1 << 20)));
+        }
+        long floor = store().view().keys().floor();
+        store().watch(floor - 1, "a", recorder);
         recorder.awaitLast(batch -> true);
-        assertThat(recorder.batches()).containsExactly(new Batch.Compacted(third));
-        done(store(), put("a", "4"));
+        assertThat(recorder.batches()).containsExactly(new Batch.Compacted(floor));
+
         Recorder sound = new Recorder();
-        store().watch(third - 1, "a", sound);
-        sound.awaitRevision(third + 1);
-        assertThat(sound.revisions()).containsExactly(third, third + 1);
-        assertThat(recorder.batches()).hasSize(1);
+        store().watch(floor, "a", sound);
+        sound.awaitRevision(store().view().revision());
+        assertThat(sound.revisions()).startsWith(floor + 1);
     }
 
     @Test
     void aClosedWatchIsSilent() {
-        Watch watch = store().watch(0, "", recorder);
+        Watch watch = store().watch(start, "", recorder);
         recorder.awaitRevision(done(store(), put("a", "1")));
         watch.close();
         done(store(), put("a", "2"));
         Recorder later = new Recorder();
-        store().watch(0, "", later);
+        store().watch(start, "", later);
         later.awaitRevision(store().view().revision());
         assertThat(recorder.revisions()).hasSize(1);
     }
 
     @Test
     void concurrentWritersAreToldWithoutGapsAndRepeats() throws InterruptedException {
-        store().watch(0, "", recorder);
+        store().watch(start, "", recorder);
         List<Thread> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             String key = "k" + i;

@@ -2,13 +2,6 @@ package dev.covey.runtime.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.Command;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.Op;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Request;
-import dev.covey.kv.Space;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -81,28 +74,6 @@ public final class Words {
     /** The keys under a prefix. */
     public static List<String> keys(View view, String prefix) {
         return view.list(prefix).stream().map(Row::key).toList();
-    }
-
-    /** The reply to a raw request that must go through. */
-    public static Reply reply(Store store, Request request) {
-        Answer answer = get(store.execute(request));
-        assertThat(answer).isInstanceOf(Answer.Replied.class);
-        return ((Answer.Replied) answer).reply();
-    }
-
-    /** A raw put into the user space. */
-    public static Request userPut(String key, String value) {
-        return Request.of(Space.USER, Op.Put.of(Bytes.of(key), Bytes.of(value)));
-    }
-
-    /** A compaction of the system space. */
-    public static Request compaction(long revision) {
-        return Request.of(new Command.Compact(Space.SYSTEM, revision));
-    }
-
-    /** One key, read as it was at a revision. */
-    public static Op at(String key, long revision) {
-        return Op.Range.at(KeyRange.single(Bytes.of(key)), revision);
     }
 
     /** So many bytes. */

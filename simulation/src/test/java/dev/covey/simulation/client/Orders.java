@@ -180,6 +180,7 @@ public final class Orders {
                 Optional.of(name),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Labels.UNCHANGED);
     }
 

@@ -1,9 +1,6 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.Command;
-import dev.covey.kv.Op;
-import dev.covey.kv.Request;
-import dev.covey.kv.Space;
+import dev.covey.runtime.store.Transaction;
 import java.util.List;
 
 /** A mistake that is planted, most in every master's writes, to see that the checks find it. */
@@ -23,25 +20,14 @@ public enum Flaw {
     /** Singletons end four seconds late, as if masters placed them anew four seconds early. */
     TOO_EARLY;
 
-    /** The request as it is sent. */
-    Request on(Request request) {
-        return switch (this) {
-            case NONE, TOO_EARLY -> request;
-            case NO_EPOCHS -> new Request(request.id(), null, request.origin(), request.command());
-            case NO_REQUEST_IDS ->
-                    new Request(null, request.epoch(), request.origin(), request.command());
-            case NO_CONDITIONS ->
-                    new Request(
-                            request.id(),
-                            request.epoch(),
-                            request.origin(),
-                            unconditional(request.command()));
-        };
-    }
-
-    private static Command unconditional(Command command) {
-        return command instanceof Command.Execute(Space space, Op.Txn(var _, var success, var _))
-                ? new Command.Execute(space, new Op.Txn(List.of(), success, List.of()))
-                : command;
+    /** The transaction as it is sent. */
+    Transaction on(Transaction sound) {
+        return new Transaction(
+                this == NO_CONDITIONS ? List.of() : sound.conditions(),
+                sound.changes(),
+                this == NO_EPOCHS ? null : sound.epoch(),
+                this == NO_REQUEST_IDS ? null : sound.requestId(),
+                sound.actor(),
+                sound.reason());
     }
 }

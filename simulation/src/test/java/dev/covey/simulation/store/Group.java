@@ -1,18 +1,23 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.Claim;
-import dev.covey.kv.Command;
-import dev.covey.kv.Request;
-import dev.covey.kv.machine.State;
+import dev.covey.kv.KeySpace;
 import dev.covey.model.Endpoint;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.Ports;
+import dev.covey.model.Type;
 import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.LeaderClaim;
+import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.network.Network;
 import dev.covey.simulation.time.Agenda;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,8 +53,9 @@ public final class Group {
     private final Reigns reigns;
     private final Running running;
     private final Map<String, Seat> seats = new TreeMap<>();
-    private final Map<String, List<Endpoint>> addresses = new HashMap<>();
+
     private final Set<String> witnesses = new HashSet<>();
+    private final Decoded decoded = new Decoded();
     private final MemoryCluster cluster;
     private final Set<String> reached;
     private Optional<String> leader = Optional.empty();
@@ -153,17 +159,14 @@ public final class Group {
         return addresses(member).stream().anyMatch(a -> a.host().equals(network.host(member)));
     }
 
-    /** Where the others look for a member. */
+    /** Where the others look for a member: at the links in the newest copy of the database. */
     List<Endpoint> addresses(String member) {
+        String newest = Collections.max(seats.keySet(), Comparator.comparingLong(this::position));
         int port = Ports.at(Ports.DEFAULT_BASE).raft();
-        return addresses.getOrDefault(member, List.of(new Endpoint(member + ".example", port)));
-    }
-
-    /** From now on the others look for a member elsewhere. */
-    void readdress(String member, List<Endpoint> others) {
-        addresses.put(member, List.copyOf(others));
-        chronicle.say("masters", member + " is at " + others.getFirst().host());
-        review();
+        return new Resources(cluster.store(newest).view(), decoded)
+                .get(Type.NODE, member)
+                .map(node -> node.spec().peerAddresses())
+                .orElse(List.of(new Endpoint(member + ".example", port)));
     }
 
     /** Seats a member anew, or for the first time. */
@@ -231,6 +234,14 @@ public final class Group {
     public void begin() {
         begun = true;
         network.onChange(this::review);
+        // A changed address takes effect with its row.
+        for (String member : members()) {
+            Store store = cluster.store(member);
+            store.watch(
+                    store.view().revision(),
+                    Key.specPrefix(Kind.NODE),
+                    _ -> agenda.after(NEWS, "masters", this::review));
+        }
     }
 
     /** Something changed: who is cut off is so at once, who is back learns of it a little later. */
@@ -264,7 +275,7 @@ public final class Group {
     }
 
     private long position(String member) {
-        return cluster.state(member).control().position();
+        return cluster.state(member).revision();
     }
 
     private boolean isLed() {
@@ -312,10 +323,7 @@ public final class Group {
     public void lead(String member) {
         leader = Optional.of(member);
         cluster.elect(member);
-        Claim claim = cluster.state(member).control().claim();
-        if (claim == null) {
-            throw new IllegalStateException(member + " could not claim");
-        }
+        LeaderClaim claim = LeaderClaim.of(cluster.state(member)).orElseThrow();
         reigns.claimed(claim.epoch(), cluster.store(member).view().revision());
         chronicle.say("masters", member + " leads, epoch " + claim.epoch());
     }
@@ -323,15 +331,14 @@ public final class Group {
     /** Begins a new incarnation, as a restore does, and has the leader lead in it. */
     public void renew(long incarnation) {
         String member = leader.orElseThrow();
-        cluster.store(member)
-                .execute(Request.of(new Command.Renew(incarnation)))
-                .toCompletableFuture()
-                .join();
+        for (long at = cluster.store(member).view().incarnation(); at < incarnation; at++) {
+            cluster.renew();
+        }
         lead(member);
     }
 
     /** A member goes on alone with a state once it runs; the others are members no more. */
-    public void goOnAlone(String member, State state) {
+    public void goOnAlone(String member, KeySpace state) {
         seats.clear();
         seats.put(member, Seat.VOTER);
         reached.retainAll(Set.of(member));

@@ -1,7 +1,5 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.Claim;
-import dev.covey.model.Endpoint;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.Member;
@@ -9,6 +7,7 @@ import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.Quorum;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.store.LeaderClaim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +34,12 @@ public final class GroupDoor implements Quorum {
 
     @Override
     public QuorumView view() {
-        Claim claim = group.cluster().state(self).control().claim();
+        Optional<LeaderClaim> claim = LeaderClaim.of(group.cluster().state(self));
         boolean member = group.seat(self).isPresent();
         return new QuorumView(
                 self,
                 group.leader(),
-                claim == null ? 0 : claim.epoch().term(),
+                claim.map(c -> c.epoch().term()).orElse(0L),
                 0,
                 0,
                 member ? group.members().stream().map(this::member).toList() : List.of(),
@@ -67,8 +66,8 @@ public final class GroupDoor implements Quorum {
     }
 
     @Override
-    public CompletionStage<Void> addLearner(PeerSpec peer) {
-        return change(Set.of(peer.node()), () -> group.seat(peer.node(), Seat.LEARNER));
+    public CompletionStage<Void> addLearner(String node) {
+        return change(Set.of(node), () -> group.seat(node, Seat.LEARNER));
     }
 
     @Override
@@ -80,11 +79,6 @@ public final class GroupDoor implements Quorum {
     @Override
     public CompletionStage<Void> remove(String node) {
         return change(Set.of(), () -> group.unseat(node));
-    }
-
-    @Override
-    public CompletionStage<Void> readdress(String node, List<Endpoint> addresses) {
-        return change(Set.of(), () -> group.readdress(node, addresses));
     }
 
     /** Takes a moment; then it happens if this member still decides and those concerned answer. */

@@ -1,15 +1,14 @@
 package dev.covey.simulation.store;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Refusal;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Request;
-import dev.covey.kv.Space;
-import dev.covey.runtime.store.Answer;
 import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreRefusal;
+import dev.covey.runtime.store.Transaction;
 import dev.covey.runtime.store.View;
 import dev.covey.runtime.store.Watch;
 import dev.covey.runtime.store.memory.MemoryStore;
@@ -18,9 +17,9 @@ import dev.covey.simulation.time.NodeProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -106,14 +105,18 @@ public final class MasterStore implements Store, Leadership {
     }
 
     @Override
-    public CompletionStage<Answer> execute(Request request) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    public CompletionStage<Outcome> commit(Transaction request) {
+        CompletableFuture<Outcome> answer = new CompletableFuture<>();
         process.later(
                 HOP,
                 () ->
-                        inner.execute(flaw.on(request))
+                        inner.commit(flaw.on(request))
                                 .thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
-        process.later(LONGEST_WRITE, () -> answer.complete(new Answer.Unknown()));
+        process.later(
+                LONGEST_WRITE,
+                () ->
+                        answer.complete(
+                                new Outcome.Unknown(Optional.ofNullable(request.requestId()))));
         return answer.thenApply(
                 known -> {
                     note(request, known);
@@ -121,49 +124,41 @@ public final class MasterStore implements Store, Leadership {
                 });
     }
 
-    private void note(Request request, Answer answer) {
-        switch (answer) {
-            case Answer.Replied(Reply.Applied applied) -> {
+    private void note(Transaction request, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Done done -> {
                 if (request.epoch() != null) {
-                    reigns.wrote(this, request.epoch(), applied.revision());
+                    reigns.wrote(this, request.epoch(), done.revision());
                 }
             }
-            case Answer.Replied(Reply.Refused(Refusal.StaleEpoch(var claim))) ->
+            case Outcome.Refused(StoreRefusal.Conflict _) -> {}
+            case Outcome.Refused(StoreRefusal.StaleEpoch _) ->
                     say(
                             request,
                             "is refused: its epoch is %s, but the claim is that of %s"
                                     .formatted(
                                             request.epoch(),
-                                            claim == null
-                                                    ? "nobody"
-                                                    : claim.node() + " in " + claim.epoch()));
-            case Answer.Replied(Reply.Refused(var refusal)) ->
-                    say(request, "is refused: " + refusal);
-            case Answer.Replied(Reply.Forgotten _) -> say(request, "is forgotten");
-            case Answer.NotLeader _ -> say(request, "is not submitted: it does not lead");
-            case Answer.Unknown _ -> say(request, "has an unknown outcome");
+                                            LeaderClaim.of(view().keys())
+                                                    .map(c -> c.node() + " in " + c.epoch())
+                                                    .orElse("nobody")));
+            case Outcome.Refused(var refusal) -> say(request, "is refused: " + refusal);
+            case Outcome.NotLeader _ -> say(request, "is not submitted: it does not lead");
+            case Outcome.Unknown _ -> say(request, "has an unknown outcome");
         }
     }
 
-    private void say(Request request, String what) {
+    private void say(Transaction request, String what) {
         chronicle.say(
                 "master " + member,
-                "the write of %s (%s) %s"
-                        .formatted(request.origin().actor(), request.origin().reason(), what));
+                "the write of %s (%s) %s".formatted(request.actor(), request.reason(), what));
     }
 
     @Override
-    public Watch watch(Space space, KeyRange keys, long after, Consumer<Batch> consumer) {
+    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
         SlowWatch watch =
-                new SlowWatch(opened++, consumer, taker -> inner.watch(space, keys, after, taker));
+                new SlowWatch(opened++, consumer, taker -> inner.watch(keys, after, taker));
         watches.add(watch);
         return watch;
-    }
-
-    @Override
-    public Watch watch(
-            Space space, KeyRange keys, long after, Consumer<Batch> consumer, Executor on) {
-        return watch(space, keys, after, consumer);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.Epoch;
+import dev.covey.model.Epoch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.covey.master.api.live;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Space;
 import dev.covey.runtime.store.Batch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
@@ -44,7 +43,7 @@ final class Changes implements AutoCloseable {
     /** Takes changes after a revision. */
     Changes(Store store, long after) {
         this.seen = after;
-        this.watch = store.watch(Space.SYSTEM, WATCHED, after, this::delivered);
+        this.watch = store.watch(WATCHED, after, this::delivered);
     }
 
     private void delivered(Batch batch) {

@@ -81,6 +81,7 @@ public final class ClusterEndpoints {
                         fields.optionalText("name"),
                         fields.optionalText("profileTitle"),
                         fields.optionalText("supportUrl"),
+                        fields.number("electionTimeoutMillis"),
                         new Labels(fields.changes("labels")));
         fields.end();
         return desk.change(call, change);

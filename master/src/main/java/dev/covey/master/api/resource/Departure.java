@@ -66,6 +66,22 @@ record Departure(QuorumView group, Resources resources) {
         }
     }
 
+    /** A deleted node stops at once, so the other voters must be able to vote it out without it. */
+    void checkMayStopAtOnce(Resource<NodeSpec, NodeStatus> node) {
+        long others =
+                without(node).voters().stream()
+                        .filter(group::answers)
+                        .filter(voter -> resources.get(Type.NODE, voter.node()).isPresent())
+                        .count();
+        if (group.member(node.id()).filter(Member::votes).isPresent()
+                && others <= group.voters().size() / 2) {
+            throw Expect.conflict(
+                    "vote_needed",
+                    "Expected a majority without '%s', but its vote is still needed. Let the last change finish (see 'covey masters'), and remove lost masters first."
+                            .formatted(node.name()));
+        }
+    }
+
     /** What a node that may vote is called. */
     static String word(NodeSpec node) {
         return node.witness() ? "witness" : "master";

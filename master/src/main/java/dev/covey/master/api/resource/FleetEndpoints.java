@@ -128,6 +128,7 @@ public final class FleetEndpoints {
                         fields.optionalText("name"),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         new Labels(fields.changes("labels")));
         fields.end();
         return desk.change(call, change);

@@ -63,6 +63,13 @@ public final class MasterEndpoints {
         answer.put("leader", view.leader().orElse(""));
         answer.put("term", view.term());
         answer.put("committed", view.committed());
+        reading.resources()
+                .ownCluster()
+                .ifPresent(
+                        cluster ->
+                                answer.put(
+                                        "electionTimeoutMillis",
+                                        cluster.spec().electionTimeout().toMillis()));
         answer.put("changing", view.changing());
         answer.put("at", time.instant().toString());
         Tolerance tolerance = view.tolerance(node -> zone(node, reading));

@@ -3,13 +3,6 @@ package dev.covey.master.api.resource;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Op;
-import dev.covey.kv.RangeFilter;
-import dev.covey.kv.RangeOrder;
-import dev.covey.kv.RangePart;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Result;
-import dev.covey.kv.Space;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Target;
 import dev.covey.model.Check;
@@ -66,9 +59,9 @@ record Page(List<String> ids, Optional<String> next) {
         boolean more = true;
         while (more) {
             Bytes from = Bytes.of(last.isEmpty() ? prefix : prefix + last + "\0");
-            Result.Found found =
-                    range(view, new KeyRange(from, Bytes.of(prefix).afterPrefix()), CHUNK, false);
-            for (KeyValue kv : found.keys()) {
+            List<KeyValue> found =
+                    view.keys().list(new KeyRange(from, Bytes.of(prefix).afterPrefix()), CHUNK);
+            for (KeyValue kv : found) {
                 String name = kv.key().utf8().substring(prefix.length());
                 if (wanted.fits(name) && ids.size() == wanted.limit()) {
                     return new Page(ids, Optional.of(encode(last)));
@@ -78,7 +71,7 @@ record Page(List<String> ids, Optional<String> next) {
                 }
                 last = name;
             }
-            more = found.more();
+            more = found.size() == CHUNK;
         }
         return new Page(ids, Optional.empty());
     }
@@ -88,29 +81,14 @@ record Page(List<String> ids, Optional<String> next) {
         Bytes end =
                 before.map(id -> Bytes.of(prefix + id))
                         .orElseGet(() -> Bytes.of(prefix).afterPrefix());
-        Result.Found found = range(view, new KeyRange(Bytes.of(prefix), end), limit, true);
+        List<KeyValue> found = view.keys().list(new KeyRange(Bytes.of(prefix), end));
         List<String> ids =
-                found.keys().stream()
+                found.reversed().stream()
+                        .limit(limit)
                         .map(kv -> kv.key().utf8().substring(prefix.length()))
                         .toList();
-        return new Page(ids, found.more() ? Optional.of(encode(ids.getLast())) : Optional.empty());
-    }
-
-    private static Result.Found range(View view, KeyRange keys, int limit, boolean descending) {
-        Reply reply =
-                view.query(
-                        Space.SYSTEM,
-                        new Op.Range(
-                                keys,
-                                0,
-                                limit,
-                                descending ? RangePart.KEYS : RangePart.ALL,
-                                new RangeOrder(RangeOrder.Target.KEY, descending),
-                                RangeFilter.NONE));
-        if (reply instanceof Reply.Applied(long _, Result.Found found, boolean _)) {
-            return found;
-        }
-        throw new IllegalStateException("a range was answered with something else");
+        return new Page(
+                ids, found.size() > limit ? Optional.of(encode(ids.getLast())) : Optional.empty());
     }
 
     private static String encode(String position) {

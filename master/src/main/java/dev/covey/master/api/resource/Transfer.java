@@ -104,7 +104,9 @@ public final class Transfer {
                             + " 'covey master transfer'.");
         }
         if (others) {
-            new Departure(view, resources).check(node, forced);
+            Departure departure = new Departure(view, resources);
+            departure.check(node, forced);
+            departure.checkMayStopAtOnce(node);
         }
     }
 }

@@ -2,13 +2,6 @@ package dev.covey.master.api.shape;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Op;
-import dev.covey.kv.RangeFilter;
-import dev.covey.kv.RangeOrder;
-import dev.covey.kv.RangePart;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Result;
-import dev.covey.kv.Space;
 import dev.covey.master.acme.record.OrderRecord;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.ClusterSpec;
@@ -47,6 +40,9 @@ final class FleetShapes {
         shape.put("self", cluster.self());
         shape.put("profileTitle", cluster.profileTitle());
         shape.put("supportUrl", cluster.supportUrl());
+        if (cluster.self()) {
+            shape.put("electionTimeoutMillis", cluster.electionTimeout().toMillis());
+        }
         shape.putPOJO("firewallPorts", cluster.firewallPorts());
         shape.put(
                 "caDigest",
@@ -149,20 +145,6 @@ final class FleetShapes {
     }
 
     private long count(Kind kind) {
-        Reply reply =
-                resources
-                        .view()
-                        .query(
-                                Space.SYSTEM,
-                                new Op.Range(
-                                        KeyRange.prefix(Bytes.of(Key.specPrefix(kind))),
-                                        0,
-                                        0,
-                                        RangePart.COUNT,
-                                        RangeOrder.DEFAULT,
-                                        RangeFilter.NONE));
-        return reply instanceof Reply.Applied(long _, Result.Found found, boolean _)
-                ? found.count()
-                : 0;
+        return resources.view().keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind)))).size();
     }
 }

@@ -1,9 +1,7 @@
 package dev.covey.master.backup.archive;
 
-import dev.covey.kv.codec.MalformedException;
-import dev.covey.kv.machine.State;
-import dev.covey.kv.snapshot.SnapshotReader;
-import dev.covey.kv.snapshot.SnapshotWriter;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.SnapshotCodec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -26,7 +24,7 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * All that a cluster is made of. The file is the line {@code covey backup 1}, then, encrypted: who
+ * All that a cluster is made of. The file is the line {@code covey backup 2}, then, encrypted: who
  * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the
  * database. Prints without the keys.
  *
@@ -35,9 +33,9 @@ import java.util.Arrays;
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
  */
-public record Archive(Origin origin, Authorities authorities, MasterKeys keys, State state) {
+public record Archive(Origin origin, Authorities authorities, MasterKeys keys, KeySpace state) {
 
-    private static final byte[] MAGIC = "covey backup 1\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "covey backup 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST_PART = 1 << 20;
     private static final int BUFFER = 1 << 16;
 
@@ -46,12 +44,10 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, S
      *
      * @param cluster the cluster's id
      * @param node the id of the master that wrote it, whose place a new machine takes
-     * @param entry of the masters' log up to which everything is in it
      * @param savedAt cluster time
      * @param version of the program
      */
-    public record Origin(
-            String cluster, String node, long entry, Instant savedAt, String version) {}
+    public record Origin(String cluster, String node, Instant savedAt, String version) {}
 
     /** Writes it to a file that is there and empty. */
     public void write(Path file, String passphrase, Randomness random) throws IOException {
@@ -62,8 +58,8 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, S
             part(out, Json.text(origin));
             part(out, authorities.pem());
             part(out, keys.pem());
+            SnapshotCodec.write(state, out);
             out.flush();
-            SnapshotWriter.write(state, locked);
             locked.finish();
         }
     }
@@ -83,10 +79,11 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, S
     public static Archive read(Path file, String passphrase) {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
-                throw refused("backup_foreign", file, "it is no backup, or of a newer Covey");
+                throw refused(
+                        "backup_foreign", file, "it is no backup, or of another version of Covey");
             }
             return read(new DataInputStream(new PassphraseInput(raw, passphrase)));
-        } catch (IOException | MalformedException e) {
+        } catch (IOException e) {
             throw refused("backup_damaged", file, String.valueOf(e.getMessage()));
         }
     }
@@ -95,7 +92,7 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, S
         Origin origin = Json.read(part(in), Origin.class);
         Authorities authorities = Authorities.parse(text(part(in)));
         MasterKeys keys = MasterKeys.parse(text(part(in)), authorities);
-        return new Archive(origin, authorities, keys, SnapshotReader.read(in));
+        return new Archive(origin, authorities, keys, SnapshotCodec.read(in));
     }
 
     private static byte[] part(DataInputStream in) throws IOException {

@@ -27,6 +27,7 @@ public record ChangeCluster(
         Optional<String> name,
         Optional<String> profileTitle,
         Optional<String> supportUrl,
+        Optional<Long> electionTimeoutMillis,
         Labels labels)
         implements Command {
 
@@ -46,9 +47,10 @@ public record ChangeCluster(
         Expect.revision(old, revision);
         ClusterSpec was = old.spec();
         ClusterSpec spec =
-                was.titled(
+                was.withSettings(
                         profileTitle.orElse(was.profileTitle()),
-                        supportUrl.orElse(was.supportUrl()));
+                        supportUrl.orElse(was.supportUrl()),
+                        electionTimeoutMillis.or(was::electionTimeoutMillis));
         Meta next = labels.of(old.meta().named(name.orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {

@@ -1,9 +1,6 @@
 package dev.covey.master.control.quorum;
 
-import dev.covey.model.Endpoint;
-import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.Quorum;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -17,15 +14,15 @@ sealed interface Change {
     CompletionStage<Void> on(Quorum quorum);
 
     /** Lets a node in without a vote. */
-    record Admit(PeerSpec peer) implements Change {
+    record Admit(String node) implements Change {
         @Override
         public String words() {
-            return "admit " + peer.node();
+            return "admit " + node;
         }
 
         @Override
         public CompletionStage<Void> on(Quorum quorum) {
-            return quorum.addLearner(peer);
+            return quorum.addLearner(node);
         }
     }
 
@@ -65,19 +62,6 @@ sealed interface Change {
         @Override
         public CompletionStage<Void> on(Quorum quorum) {
             return quorum.transferLeadership(to);
-        }
-    }
-
-    /** Says where a node listens. */
-    record Readdress(String node, List<Endpoint> addresses) implements Change {
-        @Override
-        public String words() {
-            return "readdress " + node;
-        }
-
-        @Override
-        public CompletionStage<Void> on(Quorum quorum) {
-            return quorum.readdress(node, addresses);
         }
     }
 }

@@ -1,12 +1,9 @@
 package dev.covey.master.control.quorum;
 
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.runtime.quorum.Member;
-import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +45,7 @@ final class Policy {
         if (group.changing() || group.members().isEmpty()) {
             return Optional.empty();
         }
-        return removal().or(this::admission).or(this::promotion).or(this::readdressing);
+        return removal().or(this::admission).or(this::promotion).or(this::demotion);
     }
 
     private Optional<Change> removal() {
@@ -77,7 +74,7 @@ final class Policy {
         return masters.values().stream()
                 .filter(n -> group.member(n.id()).isEmpty() && isReady(n.id()))
                 .min(Comparator.comparing(Resource::id))
-                .map(n -> new Change.Admit(new PeerSpec(n.id(), addresses(n.spec()))));
+                .map(n -> new Change.Admit(n.id()));
     }
 
     /**
@@ -113,15 +110,20 @@ final class Policy {
         return master(node).filter(n -> n.spec().observer()).isPresent();
     }
 
-    private Optional<Change> readdressing() {
-        return group.members().stream().flatMap(m -> readdressing(m).stream()).findFirst();
-    }
-
-    private Optional<Change> readdressing(Member member) {
-        return master(member.node())
-                .map(n -> addresses(n.spec()))
-                .filter(now -> !now.equals(member.peer().addresses()))
-                .map(now -> new Change.Readdress(member.node(), now));
+    /**
+     * Two voters stop when either fails, so a cluster without a third candidate keeps only one.
+     * etcd cannot take a vote away: the other member leaves, and is then admitted as a learner.
+     */
+    private Optional<Change> demotion() {
+        long candidates = masters.keySet().stream().filter(node -> !isObserver(node)).count();
+        if (group.voters().size() != 2 || candidates > 2 || !successors.isEmpty()) {
+            return Optional.empty();
+        }
+        return group.voters().stream()
+                .map(Member::node)
+                .filter(node -> !node.equals(group.self()))
+                .findFirst()
+                .map(Change.Remove::new);
     }
 
     /** True if a member is on its way to a vote. */
@@ -139,16 +141,5 @@ final class Policy {
                 .flatMap(Resource::status)
                 .filter(s -> s.state() == NodeStatus.State.READY)
                 .isPresent();
-    }
-
-    private static List<Endpoint> addresses(NodeSpec spec) {
-        return spec.links().stream()
-                .sorted(
-                        Comparator.comparingInt(Link::priority)
-                                .reversed()
-                                .thenComparingInt(Link::number))
-                .map(link -> new Endpoint(link.address(), spec.ports().raft()))
-                .distinct()
-                .toList();
     }
 }

@@ -27,9 +27,9 @@ public final class QuorumController implements Controller {
     private static final String GROUP = "group";
     private static final Duration OFTEN = Duration.ofSeconds(1);
     private static final Duration SELDOM = Duration.ofSeconds(10);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
+    private static final Duration FIRST_RETRY = Duration.ofMillis(500);
 
-    /** People wait for a new master: a quarter of a minute is the longest pause. */
+    /** People wait for a new master: four seconds are the longest pause. */
     private static final int MOST_DOUBLINGS = 3;
 
     private static final int LONGEST_ERROR = 300;

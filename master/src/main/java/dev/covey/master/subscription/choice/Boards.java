@@ -1,17 +1,11 @@
 package dev.covey.master.subscription.choice;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.Compare;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.Op;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Result;
-import dev.covey.kv.Space;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Condition;
 import dev.covey.runtime.store.View;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -108,13 +102,9 @@ public final class Boards {
     }
 
     private static boolean unchanged(View view, long since) {
-        List<Compare> compares =
-                SOURCES.stream()
-                        .map(prefix -> KeyRange.prefix(Bytes.of(prefix)))
-                        .<Compare>map(range -> new Compare.Unchanged(range, since))
-                        .toList();
-        Reply reply = view.query(Space.SYSTEM, new Op.Txn(compares, List.of(), List.of()));
-        return reply instanceof Reply.Applied(long _, Result.Decided decided, boolean _)
-                && decided.succeeded();
+        return since <= view.revision()
+                && SOURCES.stream()
+                        .allMatch(
+                                prefix -> view.holds(new Condition.PrefixUnchanged(prefix, since)));
     }
 }

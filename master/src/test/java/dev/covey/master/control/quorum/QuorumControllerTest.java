@@ -55,7 +55,7 @@ class QuorumControllerTest {
         }
 
         @Override
-        public CompletionStage<Void> addLearner(PeerSpec peer) {
+        public CompletionStage<Void> addLearner(String node) {
             throw new UnsupportedOperationException();
         }
 
@@ -71,11 +71,6 @@ class QuorumControllerTest {
 
         @Override
         public CompletionStage<Void> transferLeadership(String node) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletionStage<Void> readdress(String node, List<Endpoint> addresses) {
             throw new UnsupportedOperationException();
         }
     }
@@ -295,10 +290,17 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_new_address_is_told_to_the_group() {
-        group.set("m1", Seat.VOTER, new Endpoint("old.example", 8445));
+    void of_two_voters_one_remains_unless_a_third_is_on_its_way() {
+        learner("m2");
+        master("m3");
+        group.set("m2", Seat.VOTER, at("m2"));
+        group.set("m3", Seat.LEARNER, at("m3"));
         bench.pass(Duration.ofSeconds(11));
+        assertThat(asked()).doesNotContain("remove m2");
 
-        assertThat(asked()).containsExactly("readdress m1");
+        group.members.remove("m3");
+        bench.seed.delete(Type.NODE, "m3");
+        bench.pass(Duration.ofSeconds(11));
+        assertThat(asked()).endsWith("remove m2");
     }
 }

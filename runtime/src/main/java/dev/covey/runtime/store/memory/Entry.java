@@ -1,22 +1,40 @@
 package dev.covey.runtime.store.memory;
 
-import dev.covey.runtime.store.Answer;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.Txn;
+import dev.covey.runtime.store.LeaderClaim;
+import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.PreparedTransaction;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** One request on its way into the log, and who waits for what comes of it. */
+/** One proposal for the simulated log, and the caller who waits for its outcome. */
 final class Entry {
-
     final String proposer;
     final long term;
-    final byte[] batch;
-    final CompletableFuture<Answer> answer = new CompletableFuture<>();
+
+    /** Null if the entry is the proposer's claim. */
+    final @Nullable PreparedTransaction write;
+
+    final CompletableFuture<Outcome> answer = new CompletableFuture<>();
 
     /** Whether the answer is given, or about to be. */
     boolean told;
 
-    Entry(String proposer, long term, byte[] batch) {
+    Entry(String proposer, long term, @Nullable PreparedTransaction write) {
         this.proposer = proposer;
         this.term = term;
-        this.batch = batch;
+        this.write = write;
+        this.told = write == null;
+    }
+
+    Txn txn(KeySpace keys) {
+        return write == null ? LeaderClaim.takeOver(keys, proposer, term) : write.txn();
+    }
+
+    Outcome unknown() {
+        return new Outcome.Unknown(
+                Optional.ofNullable(write).map(w -> w.transaction().requestId()));
     }
 }

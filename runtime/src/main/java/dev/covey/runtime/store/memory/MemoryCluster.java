@@ -1,15 +1,11 @@
 package dev.covey.runtime.store.memory;
 
-import dev.covey.kv.Claim;
-import dev.covey.kv.Command;
-import dev.covey.kv.Epoch;
-import dev.covey.kv.Reply;
-import dev.covey.kv.Request;
-import dev.covey.kv.codec.BatchCodec;
-import dev.covey.kv.machine.BatchResult;
-import dev.covey.kv.machine.RequestCheck;
-import dev.covey.kv.machine.State;
-import dev.covey.runtime.store.Answer;
+import dev.covey.kv.KeySpace;
+import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.LeaderClaim;
+import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.Transaction;
 import dev.covey.runtime.store.UnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +35,7 @@ public final class MemoryCluster {
     private final Executor executor;
     private Set<String> voters;
 
-    private final Log log = new Log();
+    private KeySpace committed = KeySpace.EMPTY;
 
     /** What the leader has proposed and could still be committed. */
     private final Deque<Entry> pending = new ArrayDeque<>();
@@ -92,8 +88,8 @@ public final class MemoryCluster {
     }
 
     /** What a member has applied. */
-    public State state(String name) {
-        return replica(name).state();
+    public KeySpace state(String name) {
+        return replica(name).keys;
     }
 
     /**
@@ -113,10 +109,7 @@ public final class MemoryCluster {
                     term++;
                     leader = Optional.of(name);
                     reached().forEach(this::bringUpToDate);
-                    long incarnation = next.state().control().incarnation();
-                    Claim claim = new Claim(name, new Epoch(incarnation, term));
-                    enqueue(next, Request.of(new Command.TakeOver(claim)));
-                    pending.getLast().told = true;
+                    pending.add(new Entry(name, term, null));
                     commitUnlessHeld();
                 });
     }
@@ -147,7 +140,7 @@ public final class MemoryCluster {
                         depose();
                     }
                     replica.learn(replica.term, Optional.empty());
-                    replica.judgeStanding();
+
                     outbox.add(replica.standings::changed);
                 });
     }
@@ -173,7 +166,7 @@ public final class MemoryCluster {
                         if (entry.term == term) {
                             pending.add(entry);
                         } else if (!entry.told) {
-                            tell(entry, new Answer.Unknown());
+                            tell(entry, entry.unknown());
                         }
                     }
                     bringUpToDate(replica);
@@ -182,17 +175,21 @@ public final class MemoryCluster {
     }
 
     /** A member goes on alone with a state; who is healed later gets a copy of what it has. */
-    public void goOnAlone(String name, State state) {
+    public void goOnAlone(String name, KeySpace state) {
         act(
                 () -> {
                     dropPending();
-                    log.leap();
+                    committed = state;
                     voters = Set.of(name);
                     replicas.values().forEach(replica -> replica.cut = !replica.name.equals(name));
-                    replica(name).goOn(log.first(), state);
-                    outbox.add(replica(name).watches::restored);
+                    bringUpToDate(replica(name));
                     restart(name);
                 });
+    }
+
+    /** Begins the next incarnation on all members, as a restore does. Elect a leader next. */
+    public void renew() {
+        step(() -> committed = Incarnation.next(committed));
     }
 
     /** From now on nothing is committed by itself. */
@@ -214,13 +211,18 @@ public final class MemoryCluster {
         return step(this::commitOne);
     }
 
+    /** Returns how many proposals wait. */
+    public int pendingCount() {
+        return step(pending::size);
+    }
+
     /** Loses everything that waits: never committed, and answered with unknown. */
     public void dropPending() {
         act(
                 () -> {
                     pending.stream()
                             .filter(entry -> !entry.told)
-                            .forEach(entry -> tell(entry, new Answer.Unknown()));
+                            .forEach(entry -> tell(entry, entry.unknown()));
                     pending.clear();
                 });
     }
@@ -234,7 +236,7 @@ public final class MemoryCluster {
                 () ->
                         Stream.concat(pending.stream(), stranded.stream())
                                 .filter(entry -> entry.proposer.equals(name) && !entry.told)
-                                .forEach(entry -> tell(entry, new Answer.Unknown())));
+                                .forEach(entry -> tell(entry, entry.unknown())));
     }
 
     /** Commits as many further proposals without telling: they are answered with unknown. */
@@ -242,36 +244,24 @@ public final class MemoryCluster {
         step(() -> answersToLose = count);
     }
 
-    /** Has a member write a snapshot and go on from what it reads back. */
-    public void reload(String name) {
-        act(() -> replica(name).reload());
+    CompletionStage<Outcome> propose(Replica replica, Transaction transaction) {
+        return step(() -> enqueue(replica, transaction));
     }
 
-    CompletionStage<Answer> propose(Replica replica, Request request) {
-        return step(
-                () -> {
-                    if (!replica.believesToLead()) {
-                        return CompletableFuture.completedStage(
-                                (Answer) new Answer.NotLeader(replica.leader));
-                    }
-                    CompletionStage<Answer> answer = enqueue(replica, request);
-                    commitUnlessHeld();
-                    return answer;
-                });
-    }
-
-    private CompletionStage<Answer> enqueue(Replica replica, Request request) {
-        return switch (RequestCheck.admit(request)) {
-            case RequestCheck.Verdict.Refused(var refusal) ->
-                    CompletableFuture.completedStage(
-                            new Answer.Replied(new Reply.Refused(refusal)));
-            case RequestCheck.Verdict.Admitted(byte[] bytes) -> {
-                byte[] batch = BatchCodec.pack(List.of(bytes));
-                Entry entry = new Entry(replica.name, replica.term, batch);
-                (replica.cut ? stranded : pending).add(entry);
-                yield entry.answer;
-            }
-        };
+    private CompletionStage<Outcome> enqueue(Replica replica, Transaction transaction) {
+        Optional<LeaderClaim> claim = replica.claim();
+        if (claim.isEmpty()) {
+            return CompletableFuture.completedStage(new Outcome.NotLeader(replica.leader));
+        }
+        var write = new PreparedTransaction(transaction, claim.get(), replica.keys);
+        Optional<Outcome> early = write.earlyOutcome();
+        if (early.isPresent()) {
+            return CompletableFuture.completedStage(early.get());
+        }
+        Entry entry = new Entry(replica.name, replica.term, write);
+        (replica.cut ? stranded : pending).add(entry);
+        commitUnlessHeld();
+        return entry.answer;
     }
 
     private void commitUnlessHeld() {
@@ -287,49 +277,31 @@ public final class MemoryCluster {
         if (entry == null) {
             return false;
         }
-        log.add(entry);
+        Optional<KeySpace> next = committed.execute(entry.txn(committed));
+        committed = next.orElse(committed);
         reached().forEach(this::bringUpToDate);
-        log.forgetApplied(replicas.values());
+        if (entry.write != null && !entry.told) {
+            Outcome outcome =
+                    next.isPresent()
+                            ? new Outcome.Done(committed.revision(), false)
+                            : entry.write.explainFailure(committed);
+            tell(entry, answersToLose > 0 ? entry.unknown() : outcome);
+            answersToLose = Math.max(0, answersToLose - 1);
+        }
         return true;
     }
 
     private void bringUpToDate(Replica replica) {
+        long before = replica.keys.revision();
+        replica.keys = committed;
         replica.learn(term, leader);
-        if (log.misses(replica)) {
-            replica.restore(
-                    reached().stream().filter(r -> !log.misses(r)).findFirst().orElseThrow());
-            outbox.add(replica.watches::restored);
-        }
-        while (replica.applied < log.end()) {
-            Entry entry = log.get(replica.applied);
-            BatchResult result = replica.apply(entry);
-            outbox.add(() -> replica.watches.published(result.commits()));
-            if (!entry.told) {
-                Answer answer = new Answer.Replied(result.replies().getFirst());
-                boolean lost = answersToLose > 0;
-                answersToLose -= lost ? 1 : 0;
-                tell(entry, lost ? new Answer.Unknown() : answer);
-            }
-        }
-        replica.judgeStanding();
+        outbox.add(() -> replica.watches.advancedFrom(before));
         outbox.add(replica.standings::changed);
     }
 
-    private void tell(Entry entry, Answer answer) {
+    private void tell(Entry entry, Outcome answer) {
         entry.told = true;
         outbox.add(() -> entry.answer.complete(answer));
-    }
-
-    CompletionStage<byte[]> ask(Replica asking, byte[] question) {
-        Optional<Replica> asked =
-                step(
-                        () ->
-                                asking.leader
-                                        .map(this::replica)
-                                        .filter(r -> r == asking || !(r.cut || asking.cut)));
-        return asked.isPresent()
-                ? asked.get().answers.apply(question)
-                : CompletableFuture.failedStage(new UnavailableException("no leader"));
     }
 
     CompletionStage<Void> confirmedLeader(Replica replica) {

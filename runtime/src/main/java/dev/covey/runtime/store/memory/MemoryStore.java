@@ -1,25 +1,21 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Request;
-import dev.covey.kv.Space;
-import dev.covey.runtime.store.Answer;
 import dev.covey.runtime.store.Batch;
-import dev.covey.runtime.store.LeaderLine;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.MachineView;
+import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.Transaction;
 import dev.covey.runtime.store.View;
 import dev.covey.runtime.store.Watch;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The door of one member of a {@link MemoryCluster}. Safe for use by many threads. */
-public final class MemoryStore implements Store, Leadership, LeaderLine {
+public final class MemoryStore implements Store, Leadership {
 
     private final MemoryCluster cluster;
     private final Replica replica;
@@ -47,8 +43,8 @@ public final class MemoryStore implements Store, Leadership, LeaderLine {
     }
 
     @Override
-    public MachineView view() {
-        return new MachineView(replica.state());
+    public View view() {
+        return new KeySpaceView(replica.keys);
     }
 
     @Override
@@ -57,29 +53,13 @@ public final class MemoryStore implements Store, Leadership, LeaderLine {
     }
 
     @Override
-    public CompletionStage<Answer> execute(Request request) {
-        return cluster.propose(replica, request);
+    public CompletionStage<Outcome> commit(Transaction transaction) {
+        return cluster.propose(replica, transaction);
     }
 
     @Override
-    public Watch watch(Space space, KeyRange keys, long after, Consumer<Batch> consumer) {
-        return replica.watches.open(space, keys, after, consumer);
-    }
-
-    @Override
-    public Watch watch(
-            Space space, KeyRange keys, long after, Consumer<Batch> consumer, Executor on) {
-        return replica.watches.open(space, keys, after, consumer, on);
-    }
-
-    @Override
-    public void answering(Function<byte[], CompletionStage<byte[]>> answers) {
-        replica.answers = answers;
-    }
-
-    @Override
-    public CompletionStage<byte[]> ask(byte[] question) {
-        return cluster.ask(replica, question);
+    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
+        return replica.watches.open(keys, after, consumer);
     }
 
     @Override

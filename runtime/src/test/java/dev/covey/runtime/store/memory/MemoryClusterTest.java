@@ -9,11 +9,11 @@ import static dev.covey.runtime.store.Words.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.kv.RequestId;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.Batch;
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.Recorder;
+import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
@@ -122,7 +122,7 @@ class MemoryClusterTest {
     @Test
     void anAnswerThatWasLostIsFoundUnderItsRequestId() {
         cluster.elect("a");
-        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().position());
+        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().revision());
         Transaction increment = change(put("k", "1")).withId(id);
         cluster.loseAnswers(1);
         assertThat(get(a.commit(increment))).isEqualTo(new Outcome.Unknown(Optional.of(id)));
@@ -137,14 +137,14 @@ class MemoryClusterTest {
     @Test
     void whatWasDroppedIsUnknownAndCanBeSentAgainUnderTheSameId() {
         cluster.elect("a");
-        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().position());
+        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().revision());
         Transaction transaction = change(put("k", "1")).withId(id);
         cluster.hold();
         CompletableFuture<Outcome> dropped = commit(a, transaction);
         cluster.dropPending();
         assertThat(dropped).isCompletedWithValue(new Outcome.Unknown(Optional.of(id)));
         cluster.release();
-        assertThat(get(a.commit(transaction))).isEqualTo(new Outcome.Done(2, false));
+        assertThat(get(a.commit(transaction))).isEqualTo(new Outcome.Done(3, false));
     }
 
     @Test
@@ -176,7 +176,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void watchesGoOnThroughCutsAndSnapshots() {
+    void watchesGoOnThroughCuts() {
         cluster.elect("a");
         Recorder recorder = new Recorder();
         c.watch(0, "", recorder);
@@ -184,7 +184,6 @@ class MemoryClusterTest {
         revisions.add(done(a, put("k", "1")));
         cluster.cut("c");
         revisions.add(done(a, put("k", "2")));
-        cluster.reload("c");
         cluster.elect("b");
         revisions.add(done(b, put("k", "3")));
         assertThat(recorder.revisions()).hasSize(1);
@@ -225,7 +224,7 @@ class MemoryClusterTest {
                     seen.add(revision);
                 });
         done(a, put("k", "first"));
-        assertThat(seen).containsExactly(2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
+        assertThat(seen).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
     }
 
     @Test

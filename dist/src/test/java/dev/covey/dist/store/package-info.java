@@ -1,5 +1,0 @@
-/** {@code covey store}, started in this process and asked by etcdctl. */
-@NullMarked
-package dev.covey.dist.store;
-
-import org.jspecify.annotations.NullMarked;

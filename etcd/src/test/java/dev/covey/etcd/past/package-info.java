@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.etcd.past;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,196 @@
+package dev.covey.kv;
+
+import dev.covey.kv.tree.Editor;
+import dev.covey.kv.tree.Tree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All keys at one revision, and the commits that led there. Immutable and thread-safe; successive
+ * instances share most of their memory.
+ */
+public final class KeySpace {
+
+    /** A database that nobody has written to. It is at revision 1, as in etcd. */
+    public static final KeySpace EMPTY = of(1, List.of());
+
+    /** The history drops its oldest commits when it takes more heap than this. */
+    public static final long MAX_HISTORY_BYTES = 16 << 20;
+
+    private final long revision;
+    private final Tree<Bytes, KeyValue> index;
+    private final Totals totals;
+    private final History history;
+
+    private record Totals(long bytes, long hash) {
+        Totals plus(int sign, @Nullable KeyValue kv) {
+            return kv == null
+                    ? this
+                    : new Totals(bytes + sign * kv.heapBytes(), hash + sign * kv.hash());
+        }
+    }
+
+    private record History(Tree<Long, Commit> commits, long bytes) {
+        History with(Commit commit) {
+            Editor<Long, Commit> next = commits.edit();
+            next.put(commit.revision(), commit);
+            long size = bytes + commit.heapBytes();
+            while (size > MAX_HISTORY_BYTES && next.size() > 1) {
+                long oldest = commit.revision() - next.size() + 1;
+                size -= Objects.requireNonNull(next.get(oldest)).heapBytes();
+                next.remove(oldest);
+            }
+            return new History(next.tree(), size);
+        }
+    }
+
+    private KeySpace(long revision, Tree<Bytes, KeyValue> index, Totals totals, History history) {
+        this.revision = revision;
+        this.index = index;
+        this.totals = totals;
+        this.history = history;
+    }
+
+    /** Returns a key space with these distinct keys and no history. */
+    public static KeySpace of(long revision, List<KeyValue> keys) {
+        Editor<Bytes, KeyValue> index = Tree.<Bytes, KeyValue>empty().edit();
+        Totals totals = new Totals(0, 0);
+        for (KeyValue kv : keys) {
+            index.put(kv.key(), kv);
+            totals = totals.plus(1, kv);
+        }
+        return new KeySpace(revision, index.tree(), totals, new History(Tree.empty(), 0));
+    }
+
+    /** Returns the revision of the last commit. */
+    public long revision() {
+        return revision;
+    }
+
+    /** Returns the revision after which the history holds every commit. */
+    public long floor() {
+        return revision - history.commits().size();
+    }
+
+    /** Estimates the heap that the keys take without their history. */
+    public long heapBytes() {
+        return totals.bytes();
+    }
+
+    /** Returns a hash of the content, by which replicas at the same revision detect damage. */
+    public long hash() {
+        return totals.hash();
+    }
+
+    /** Returns a key, or null if it does not exist. */
+    public @Nullable KeyValue get(Bytes key) {
+        return index.get(key);
+    }
+
+    /** Returns the keys of a range in order. */
+    public List<KeyValue> list(KeyRange range) {
+        return list(range, Integer.MAX_VALUE);
+    }
+
+    /** Returns the first keys of a range in order; the limit is at least 1. */
+    public List<KeyValue> list(KeyRange range, int limit) {
+        if (range.isSingle()) {
+            return Stream.ofNullable(get(range.key())).toList();
+        }
+        List<KeyValue> found = new ArrayList<>();
+        index.walk(
+                range.key(),
+                range.isOpen() ? null : range.end(),
+                (_, kv) -> found.add(kv) && found.size() < limit);
+        return found;
+    }
+
+    /**
+     * Returns the commits after a revision, reduced to the events in a range. Stops after the
+     * commit that brings the number of events to {@code enough}.
+     *
+     * @throws IllegalArgumentException if the revision is below the {@link #floor}
+     */
+    public List<Commit> commitsAfter(long after, KeyRange range, int enough) {
+        if (after < floor()) {
+            throw new IllegalArgumentException("Compacted: " + after + " < " + floor());
+        }
+        List<Commit> commits = new ArrayList<>();
+        int[] found = {0};
+        history.commits()
+                .walk(
+                        after + 1,
+                        null,
+                        (at, commit) -> {
+                            List<Event> events =
+                                    commit.events().stream()
+                                            .filter(e -> range.contains(e.key()))
+                                            .toList();
+                            if (!events.isEmpty()) {
+                                commits.add(new Commit(at, events));
+                            }
+                            found[0] += events.size();
+                            return found[0] < enough;
+                        });
+        return commits;
+    }
+
+    /** Evaluates a compare as etcd does. */
+    public boolean holds(Txn.Compare compare) {
+        return switch (compare) {
+            case Txn.ModifiedAt(Bytes key, long at) -> modRevision(key) == at;
+            case Txn.NotModifiedAfter(KeyRange keys, long at) ->
+                    list(keys).stream().allMatch(kv -> kv.modRevision() <= at);
+        };
+    }
+
+    /** Returns the revision that last wrote a key, or 0 if the key does not exist. */
+    public long modRevision(Bytes key) {
+        KeyValue kv = get(key);
+        return kv == null ? 0 : kv.modRevision();
+    }
+
+    /** Returns the key space after a transaction, or empty if one of its compares fails. */
+    public Optional<KeySpace> execute(Txn txn) {
+        return txn.compares().stream().allMatch(this::holds)
+                ? Optional.of(apply(txn.writes()))
+                : Optional.empty();
+    }
+
+    /** Applies writes as the next revision. As in etcd, deleting absent keys takes no revision. */
+    public KeySpace apply(List<Txn.Write> writes) {
+        long at = revision + 1;
+        Editor<Bytes, KeyValue> next = index.edit();
+        Totals sums = totals;
+        List<Event> events = new ArrayList<>();
+        for (Txn.Write write : writes) {
+            KeyValue old = next.get(write.key());
+            Bytes value = write.value();
+            sums = sums.plus(-1, old);
+            if (value != null) {
+                KeyValue kv =
+                        old == null
+                                ? new KeyValue(write.key(), value, at, at, 1)
+                                : new KeyValue(
+                                        old.key(),
+                                        value,
+                                        old.createRevision(),
+                                        at,
+                                        old.version() + 1);
+                next.put(kv.key(), kv);
+                sums = sums.plus(1, kv);
+                events.add(new Event(Event.Kind.PUT, kv, old));
+            } else if (old != null) {
+                next.remove(old.key());
+                events.add(new Event(Event.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
+            }
+        }
+        return events.isEmpty()
+                ? this
+                : new KeySpace(at, next.tree(), sums, history.with(new Commit(at, events)));
+    }
+}

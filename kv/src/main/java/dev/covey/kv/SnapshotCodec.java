@@ -1,0 +1,59 @@
+package dev.covey.kv;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Serializes a key space without its history, for backups. The format has no checksum because the
+ * backup's authenticated encryption detects damage.
+ */
+public final class SnapshotCodec {
+
+    private SnapshotCodec() {}
+
+    /** Writes all keys; the caller flushes the stream. */
+    public static void write(KeySpace keys, DataOutputStream out) throws IOException {
+        List<KeyValue> all = keys.list(KeyRange.all());
+        out.writeLong(keys.revision());
+        out.writeInt(all.size());
+        for (KeyValue kv : all) {
+            for (Bytes bytes : List.of(kv.key(), kv.value())) {
+                out.writeInt(bytes.length());
+                out.write(bytes.shared());
+            }
+            out.writeLong(kv.createRevision());
+            out.writeLong(kv.modRevision());
+            out.writeLong(kv.version());
+        }
+    }
+
+    /**
+     * Reads what {@link #write} wrote, to the end of the stream.
+     *
+     * @throws IOException also if the stream is too short or too long
+     */
+    public static KeySpace read(DataInputStream in) throws IOException {
+        long revision = in.readLong();
+        List<KeyValue> all = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            all.add(
+                    new KeyValue(
+                            bytes(in), bytes(in), in.readLong(), in.readLong(), in.readLong()));
+        }
+        if (in.read() >= 0) {
+            throw new IOException("data follows the end of the snapshot");
+        }
+        return KeySpace.of(revision, all);
+    }
+
+    private static Bytes bytes(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0) {
+            throw new IOException("the snapshot has a negative length");
+        }
+        return Bytes.wrap(in.readNBytes(length));
+    }
+}

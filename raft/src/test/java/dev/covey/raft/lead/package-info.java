@@ -1,5 +1,0 @@
-/** Rounds and majorities. */
-@NullMarked
-package dev.covey.raft.lead;
-
-import org.jspecify.annotations.NullMarked;

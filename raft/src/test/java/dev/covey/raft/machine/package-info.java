@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.raft.machine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Who gets in, and as whom. */
-@NullMarked
-package dev.covey.raft.peer;
-
-import org.jspecify.annotations.NullMarked;

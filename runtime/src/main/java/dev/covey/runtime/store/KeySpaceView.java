@@ -1,0 +1,47 @@
+package dev.covey.runtime.store;
+
+import dev.covey.kv.Bytes;
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeySpace;
+import java.util.List;
+import java.util.Optional;
+
+/** A view of the rows in a key space. */
+public record KeySpaceView(KeySpace keys) implements View {
+
+    /** Keys from this one on belong to the store itself. */
+    static final Bytes RESERVED = Bytes.of("~");
+
+    /** Returns the keys of the rows under a prefix. */
+    static KeyRange range(String prefix) {
+        return prefix.isEmpty()
+                ? new KeyRange(KeyRange.all().key(), RESERVED)
+                : KeyRange.prefix(Bytes.of(prefix));
+    }
+
+    @Override
+    public long revision() {
+        return keys.revision();
+    }
+
+    @Override
+    public long incarnation() {
+        return Incarnation.of(keys);
+    }
+
+    @Override
+    public Optional<Row> get(String key) {
+        return Optional.ofNullable(keys.get(Bytes.of(key))).map(Row::of);
+    }
+
+    @Override
+    public List<Row> list(String prefix) {
+        return keys.list(range(prefix)).stream().map(Row::of).toList();
+    }
+
+    /** The revision and nothing of what is stored. */
+    @Override
+    public String toString() {
+        return "view at " + revision();
+    }
+}

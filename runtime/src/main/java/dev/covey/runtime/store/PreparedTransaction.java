@@ -1,0 +1,118 @@
+package dev.covey.runtime.store;
+
+import dev.covey.kv.Bytes;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.Txn;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Translates a transaction on rows into one on keys, for implementations of {@link Store}.
+ *
+ * @param claim under which the submitting master is active
+ * @param keys what that master has applied so far
+ */
+public record PreparedTransaction(Transaction transaction, LeaderClaim claim, KeySpace keys) {
+
+    /** Beyond this size the database accepts only transactions that delete something. */
+    private static final long QUOTA_BYTES = 2L << 30;
+
+    /** Returns the outcome if it is known without the database. Otherwise submit {@link #txn}. */
+    public Optional<Outcome> earlyOutcome() {
+        return earlier(keys).or(() -> refusal().map(Outcome.Refused::new));
+    }
+
+    private Optional<Outcome> earlier(KeySpace at) {
+        return Optional.ofNullable(transaction.requestId())
+                .flatMap(id -> RequestLog.outcome(at, id));
+    }
+
+    private Optional<StoreRefusal> refusal() {
+        if (transaction.epoch() != null && !claim.epoch().equals(transaction.epoch())) {
+            return Optional.of(new StoreRefusal.StaleEpoch(Optional.of(claim.epoch())));
+        }
+        int count = Math.max(transaction.conditions().size(), transaction.changes().size());
+        if (count > Transaction.MAX_CHANGES) {
+            return Optional.of(new StoreRefusal.TooMany(count));
+        }
+        Set<Bytes> seen = new HashSet<>();
+        long bytes = 0;
+        for (Change change : transaction.changes()) {
+            Bytes key = Bytes.of(change.key());
+            if (key.isEmpty() || key.compareTo(KeySpaceView.RESERVED) >= 0 || !seen.add(key)) {
+                return Optional.of(new StoreRefusal.Malformed(change.key()));
+            }
+            bytes += key.length() + (change instanceof Change.Put put ? put.value().length : 0L);
+        }
+        if (bytes > Transaction.MAX_BYTES) {
+            return Optional.of(new StoreRefusal.TooLarge(bytes));
+        }
+        return keys.heapBytes() + bytes > QUOTA_BYTES
+                        && transaction.changes().stream().noneMatch(Change.Delete.class::isInstance)
+                ? Optional.of(new StoreRefusal.NoSpace(keys.heapBytes(), QUOTA_BYTES))
+                : Optional.empty();
+    }
+
+    /** Returns what the database is to execute. */
+    public Txn txn() {
+        List<Txn.Compare> compares = new ArrayList<>();
+        compares.add(new Txn.ModifiedAt(LeaderClaim.KEY, claim.revision()));
+        transaction.conditions().forEach(condition -> compares.addAll(compares(condition)));
+        List<Txn.Write> writes = new ArrayList<>(writes(transaction.changes()));
+        RequestId id = transaction.requestId();
+        if (id != null && !writes.isEmpty()) {
+            compares.addAll(RequestLog.stillNew(keys, id));
+            writes.add(RequestLog.remember(id));
+        }
+        return new Txn(compares, writes);
+    }
+
+    /** Returns the writes that make these changes and mark their prefixes. */
+    public static List<Txn.Write> writes(List<Change> changes) {
+        List<Txn.Write> writes = new ArrayList<>();
+        Set<Bytes> markers = new LinkedHashSet<>();
+        for (Change change : changes) {
+            Bytes value = change instanceof Change.Put put ? Bytes.wrap(put.value()) : null;
+            writes.add(new Txn.Write(Bytes.of(change.key()), value));
+            markers.add(PrefixMarkers.markerOf(change.key()));
+        }
+        markers.forEach(marker -> writes.add(new Txn.Write(marker, Bytes.EMPTY)));
+        return writes;
+    }
+
+    static List<Txn.Compare> compares(Condition condition) {
+        return switch (condition) {
+            case Condition.RowAt(String key, long revision) ->
+                    List.of(new Txn.ModifiedAt(Bytes.of(key), revision));
+            case Condition.PrefixUnchanged(String prefix, long since) ->
+                    PrefixMarkers.unchanged(prefix, since);
+        };
+    }
+
+    /**
+     * Says why a compare of {@link #txn} failed, which etcd does not report.
+     *
+     * @param after the keys at the revision of the failure, or later
+     */
+    public Outcome explainFailure(KeySpace after) {
+        Optional<Outcome> earlier = earlier(after);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        Optional<LeaderClaim> current = LeaderClaim.of(after);
+        if (!current.equals(Optional.of(claim))) {
+            return transaction.epoch() == null
+                    ? new Outcome.NotLeader(current.map(LeaderClaim::node))
+                    : new Outcome.Refused(
+                            new StoreRefusal.StaleEpoch(current.map(LeaderClaim::epoch)));
+        }
+        View view = new KeySpaceView(after);
+        return new Outcome.Refused(
+                new StoreRefusal.Conflict(
+                        transaction.conditions().stream().filter(c -> !view.holds(c)).findFirst()));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.covey.runtime.store;
+
+import dev.covey.kv.Bytes;
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeyValue;
+import dev.covey.kv.Txn;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Remembers applied requests as rows, so that a repeated request is applied once (decision 5). */
+public final class RequestLog {
+
+    private static final String PREFIX = "~request/";
+
+    /** Holds the revision up to which requests are forgotten. */
+    private static final Bytes FLOOR = Bytes.of("~request-floor");
+
+    private RequestLog() {}
+
+    private static Bytes key(RequestId id) {
+        return Bytes.of(PREFIX + id.caller().length() + "/" + id.caller() + "/" + id.id());
+    }
+
+    /** Returns what became of a request; empty if it is certainly not applied. */
+    static Optional<Outcome> outcome(KeySpace keys, RequestId id) {
+        KeyValue row = keys.get(key(id));
+        if (row != null) {
+            return Optional.of(
+                    row.value().equals(remember(id).value())
+                            ? new Outcome.Done(row.modRevision(), true)
+                            : new Outcome.Refused(new StoreRefusal.RequestIdReused(id)));
+        }
+        return id.since() < floor(keys)
+                ? Optional.of(new Outcome.Unknown(Optional.of(id)))
+                : Optional.empty();
+    }
+
+    private static long floor(KeySpace keys) {
+        KeyValue row = keys.get(FLOOR);
+        return row == null ? 0 : Long.parseLong(row.value().utf8());
+    }
+
+    /** Returns compares that hold while {@link #outcome} stays empty. */
+    static List<Txn.Compare> stillNew(KeySpace keys, RequestId id) {
+        return List.of(new Txn.ModifiedAt(key(id), 0), floorUnchanged(keys));
+    }
+
+    private static Txn.Compare floorUnchanged(KeySpace keys) {
+        return new Txn.ModifiedAt(FLOOR, keys.modRevision(FLOOR));
+    }
+
+    static Txn.Write remember(RequestId id) {
+        return new Txn.Write(key(id), Bytes.of(Long.toHexString(id.fingerprint())));
+    }
+
+    static Txn.Write forgetUpTo(long revision) {
+        return new Txn.Write(FLOOR, Bytes.of(Long.toString(revision)));
+    }
+
+    /**
+     * Returns a transaction that forgets the oldest {@code batch} requests if {@code keep} remain.
+     */
+    public static Optional<Txn> prune(KeySpace keys, int keep, int batch) {
+        List<KeyValue> rows = keys.list(KeyRange.prefix(Bytes.of(PREFIX)));
+        if (rows.size() < keep + batch) {
+            return Optional.empty();
+        }
+        List<KeyValue> oldest =
+                rows.stream()
+                        .sorted(Comparator.comparingLong(KeyValue::modRevision))
+                        .limit(batch)
+                        .toList();
+        List<Txn.Write> writes = new ArrayList<>();
+        oldest.forEach(row -> writes.add(new Txn.Write(row.key(), null)));
+        writes.add(forgetUpTo(oldest.getLast().modRevision()));
+        return Optional.of(new Txn(List.of(floorUnchanged(keys)), writes));
+    }
+}

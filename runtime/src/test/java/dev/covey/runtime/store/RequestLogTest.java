@@ -1,0 +1,50 @@
+package dev.covey.runtime.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.kv.KeySpace;
+import dev.covey.runtime.store.memory.MemoryStore;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RequestLogTest {
+
+    private final MemoryStore store = MemoryStore.single();
+
+    private RequestId applied(String name) {
+        RequestId id = new RequestId("test", name, 0, store.view().revision());
+        Words.done(store, Words.change(Words.put("a", name)).withId(id));
+        return id;
+    }
+
+    @Test
+    void aForgottenRequestIsUnknownAndNotAppliedAgain() {
+        KeySpace before = store.view().keys();
+        RequestId old = applied("old");
+        RequestId kept = applied("kept");
+        KeySpace keys = store.view().keys();
+        assertThat(RequestLog.prune(keys, 2, 1)).isEmpty();
+
+        KeySpace pruned = RequestLog.prune(keys, 1, 1).flatMap(keys::execute).orElseThrow();
+
+        assertThat(RequestLog.outcome(pruned, kept)).containsInstanceOf(Outcome.Done.class);
+        assertThat(RequestLog.outcome(pruned, new RequestId("test", "new", 0, pruned.revision())))
+                .isEmpty();
+        var delayed =
+                new PreparedTransaction(
+                        Words.change(Words.put("a", "again")).withId(old),
+                        LeaderClaim.of(before).orElseThrow(),
+                        before);
+        assertThat(pruned.execute(delayed.txn())).isEmpty();
+        assertThat(delayed.explainFailure(pruned)).isEqualTo(new Outcome.Unknown(Optional.of(old)));
+    }
+
+    @Test
+    void aRestoreForgetsRequestsAndTheClaim() {
+        RequestId old = applied("old");
+        KeySpace next = Incarnation.next(store.view().keys());
+        assertThat(RequestLog.outcome(next, old)).contains(new Outcome.Unknown(Optional.of(old)));
+        assertThat(LeaderClaim.of(next)).isEmpty();
+        assertThat(Incarnation.of(next)).isEqualTo(2);
+    }
+}

@@ -1,0 +1,280 @@
+package dev.covey.store;
+
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.peer.PeerDirectory;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.peer.PeerState;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.MemberStatus;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/** Changes etcd's membership, one change at a time, and refuses what would lose the quorum. */
+final class EtcdQuorum implements Quorum {
+
+    private static final int MAX_MEMBERS = 15;
+    private static final Duration POLL = Duration.ofMillis(10);
+
+    private final LocalMember local;
+    private final PeerNetwork peers;
+    private final PeerDirectory directory;
+    private final LeadershipTracker leadership;
+    private final Tasks tasks;
+    private final Clock clock;
+    private final AtomicBoolean changing = new AtomicBoolean();
+    private volatile CompletableFuture<Boolean> transfer = CompletableFuture.completedFuture(true);
+
+    EtcdQuorum(
+            LocalMember local,
+            PeerNetwork peers,
+            PeerDirectory directory,
+            LeadershipTracker leadership,
+            Tasks tasks,
+            Clock clock) {
+        this.local = local;
+        this.peers = peers;
+        this.directory = directory;
+        this.leadership = leadership;
+        this.tasks = tasks;
+        this.clock = clock;
+    }
+
+    @Override
+    public QuorumView view() {
+        boolean busy = changing.get();
+        MemberStatus own = local.status();
+        List<Member> members =
+                own.getMembersMap().keySet().stream()
+                        .map(node -> member(node, own))
+                        .sorted(Comparator.comparing(Member::seat).thenComparing(Member::node))
+                        .toList();
+        return new QuorumView(
+                local.node(),
+                Optional.of(own.getLeader()).filter(node -> !node.isEmpty()),
+                own.getTerm(),
+                own.getApplied(),
+                own.getCommitted(),
+                members,
+                busy);
+    }
+
+    private Member member(String node, MemberStatus own) {
+        PeerState peer = peers.state(node);
+        boolean self = node.equals(local.node());
+        return new Member(
+                new PeerSpec(node, directory.addresses(node)),
+                own.getMembersOrThrow(node).getLearner() ? Seat.LEARNER : Seat.VOTER,
+                node.equals(own.getLeader()),
+                OptionalLong.of(
+                        self ? 0 : Math.max(0, own.getCommitted() - peer.status().getApplied())),
+                self ? Optional.of(Duration.ZERO) : peer.healthyAt().map(clock::since));
+    }
+
+    @Override
+    public boolean caughtUp(String node) {
+        MemberEntry entry = local.members().get(node);
+        PeerState peer = peers.state(node);
+        return local.leads()
+                && entry != null
+                && (node.equals(local.node())
+                        || (entry.getStarted()
+                                && peer.caughtUp()
+                                && peer.status().getMemberId() == entry.getId()));
+    }
+
+    @Override
+    public CompletionStage<Void> addLearner(String node) {
+        return change(
+                () -> {
+                    if (local.members().containsKey(node)) {
+                        return;
+                    }
+                    if (local.members().size() >= MAX_MEMBERS) {
+                        throw conflict(
+                                "quorum_full",
+                                "Expected at most " + MAX_MEMBERS + " masters. Remove one first.");
+                    }
+                    local.client.addLearner(node).join();
+                });
+    }
+
+    @Override
+    public CompletionStage<Void> promote(Set<String> nodes) {
+        return change(
+                () -> {
+                    nodes.forEach(this::requireCaughtUp);
+                    for (String node : new TreeSet<>(nodes)) {
+                        if (entry(node).getLearner()) {
+                            local.client.promote(entry(node).getId()).join();
+                        }
+                    }
+                });
+    }
+
+    @Override
+    public CompletionStage<Void> remove(String node) {
+        return change(
+                () -> {
+                    if (node.equals(local.node())) {
+                        throw conflict(
+                                "quorum_unsafe",
+                                "Expected another member than the leader. Transfer the leadership"
+                                        + " first.");
+                    }
+                    if (local.members().containsKey(node)) {
+                        requireQuorumWithout(node);
+                        local.client.remove(entry(node).getId()).join();
+                    }
+                });
+    }
+
+    private void requireQuorumWithout(String node) {
+        List<String> rest = local.voters().stream().filter(voter -> !voter.equals(node)).toList();
+        long healthy =
+                rest.stream()
+                        .filter(voter -> voter.equals(local.node()) || peers.isOpen(voter))
+                        .count();
+        if (healthy <= rest.size() / 2) {
+            throw conflict(
+                    "quorum_unsafe",
+                    "Expected the masters that remain to go on, but only %d of %d answer. Bring them back first."
+                            .formatted(healthy, rest.size()));
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> transferLeadership(String node) {
+        return change(
+                () -> {
+                    if (!node.equals(local.node())) {
+                        handOver(node);
+                    }
+                });
+    }
+
+    /** Completes when no transfer is under way. Raft drops the writes that it gets during one. */
+    CompletionStage<Boolean> transferEnded() {
+        return transfer;
+    }
+
+    /** Returns a master that could lead at once. */
+    Optional<String> successor() {
+        return local.voters().stream()
+                .filter(
+                        node ->
+                                !node.equals(local.node())
+                                        && caughtUp(node)
+                                        && !peers.state(node).status().getWitness())
+                .findFirst();
+    }
+
+    private void handOver(String node) {
+        if (entry(node).getLearner() || peers.state(node).status().getWitness()) {
+            throw conflict("not_a_standby", "Expected '" + node + "' to be a master that votes.");
+        }
+        requireCaughtUp(node);
+        transfer = new CompletableFuture<>();
+        try {
+            var _ = local.client.moveLeader(entry(node).getId());
+            if (!eventually(
+                    () -> {
+                        local.refresh();
+                        leadership.step();
+                        return leadership.standing().leader().equals(Optional.of(node));
+                    })) {
+                throw new ProblemException(
+                        new Problem.Unavailable(
+                                "Expected '"
+                                        + node
+                                        + "' to take over, but it has not. See 'covey masters'.",
+                                Duration.ofSeconds(1)));
+            }
+        } finally {
+            transfer.complete(true);
+        }
+    }
+
+    /** A new leader has not polled its peers yet, so this waits a little before it refuses. */
+    private void requireCaughtUp(String node) {
+        MemberEntry _ = entry(node);
+        if (!eventually(() -> caughtUp(node))) {
+            throw conflict(
+                    "not_caught_up",
+                    "Expected '" + node + "' to have caught up, but it lags or does not answer.");
+        }
+    }
+
+    private boolean eventually(BooleanSupplier condition) {
+        long since = clock.nanos();
+        while (!condition.getAsBoolean()) {
+            if (Thread.currentThread().isInterrupted()
+                    || clock.since(since).compareTo(local.record.electionTimeout()) > 0) {
+                return false;
+            }
+            Tasks.pause(POLL);
+        }
+        return true;
+    }
+
+    private MemberEntry entry(String node) {
+        return Optional.ofNullable(local.members().get(node))
+                .orElseThrow(
+                        () ->
+                                conflict(
+                                        "unknown_member",
+                                        "Expected '" + node + "' to be a member."));
+    }
+
+    private CompletionStage<Void> change(Runnable action) {
+        if (!changing.compareAndSet(false, true)) {
+            return CompletableFuture.failedFuture(
+                    conflict(
+                            "quorum_changing",
+                            "Expected no other change of the masters. Try again in a moment."));
+        }
+        return CompletableFuture.completedFuture(action)
+                .thenAcceptAsync(this::runAsLeader, tasks::deliver)
+                .whenComplete((_, _) -> changing.set(false));
+    }
+
+    private void runAsLeader(Runnable action) {
+        try {
+            local.refresh();
+            if (!local.leads()) {
+                throw conflict("not_leader", "Expected this master to lead, but it does not.");
+            }
+            action.run();
+        } catch (CompletionException e) {
+            throw new ProblemException(
+                    new Problem.Unavailable(
+                            "Expected the database to confirm the change, but: "
+                                    + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                            Duration.ofSeconds(1)));
+        } finally {
+            local.refresh();
+        }
+    }
+
+    private static ProblemException conflict(String code, String message) {
+        return new ProblemException(new Problem.Conflict(code, message));
+    }
+}

@@ -1,0 +1,298 @@
+package dev.covey.store;
+
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeySpace;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.LeaderClaim;
+import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.Watches;
+import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.etcd.CorruptValueException;
+import dev.covey.store.etcd.EtcdClient;
+import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.Mirror;
+import dev.covey.store.etcd.SocketDirectory;
+import dev.covey.store.etcd.StoreDirectory;
+import dev.covey.store.peer.PeerDirectory;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.proto.Rpc;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member of the database. Reads come from a {@link Mirror} of the local etcd; writes are etcd
+ * transactions that the active master's claim fences. Thread-safe; results arrive on virtual
+ * threads.
+ */
+public final class EtcdStore implements Store, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdStore.class);
+    private static final Duration UNSETTLED_POLL = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Tasks tasks = new Tasks("store");
+    private final Watches watches = new Watches(this::keys, tasks);
+    private final CompletableFuture<Problem> ended = new CompletableFuture<>();
+    private final Clock clock;
+    private final SocketDirectory sockets;
+    private final LocalMember local;
+    private final PeerNetwork peers;
+    private final EtcdSupervisor supervisor;
+    private final FastElection election;
+    private final LinearizableReader reader;
+    private final LeadershipTracker leadership;
+    private final EtcdQuorum quorum;
+    private final Loop control;
+    private final Loop mirroring;
+    private long settledAt;
+
+    /**
+     * Creates a member that has no rows until {@link #start}.
+     *
+     * @throws ProblemException if the etcd program is missing
+     */
+    public EtcdStore(StoreConfig config, PeerDirectory directory, Clock clock, Ids ids) {
+        this.clock = clock;
+        settledAt = clock.nanos();
+        StoreDirectory files = new StoreDirectory(config.directory());
+        EtcdProcess process = new EtcdProcess(config.program(), files);
+        sockets = new SocketDirectory(files.sockets());
+        MemberRecord record =
+                new MemberRecord(
+                        files.root(),
+                        config.electionTimeout().apply(new KeySpaceView(KeySpace.EMPTY)));
+        EtcdClient client = new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
+        local =
+                new LocalMember(
+                        config, ids.id(), record, client, new Mirror(client, this::advancedFrom));
+        control = new Loop("store", this::control, clock);
+        mirroring = new Loop("store-mirror", _ -> mirror(), clock);
+        peers = new PeerNetwork(local, directory, sockets, control::wake, clock);
+        supervisor = new EtcdSupervisor(local, peers, process, clock, ids);
+        election = new FastElection(local, peers);
+        reader = new LinearizableReader(local, tasks, clock);
+        leadership = new LeadershipTracker(local, reader, tasks);
+        quorum = new EtcdQuorum(local, peers, directory, leadership, tasks, clock);
+    }
+
+    /**
+     * Starts or adopts etcd, and blocks until its rows are readable or {@link #trouble} says why
+     * not. It does not wait for a quorum.
+     *
+     * @throws ProblemException if the port is taken, or the only copy of the database is damaged
+     */
+    public void start() {
+        control.start();
+        mirroring.start();
+        long since = clock.nanos();
+        while (!local.mirror.isLoaded()
+                && trouble().isEmpty()
+                && local.record.membership().catchUpTo() == 0
+                && clock.since(since).compareTo(START_TIMEOUT) < 0) {
+            Tasks.pause(UNSETTLED_POLL);
+        }
+        String damage = local.status().getDamage();
+        if (!damage.isEmpty()
+                && !local.record.knowsPeers()
+                && local.config.mode() == StoreConfig.Mode.FOUNDER) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "store_damaged",
+                            "Expected a sound database in %s, but: %s. This is its only copy; see 'covey backup restore --help'."
+                                    .formatted(local.config.directory(), damage)));
+        }
+        try {
+            peers.listen(local.config.listen());
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "port_in_use",
+                            "Expected to listen on %s for the other masters, but: %s."
+                                    .formatted(local.config.listen(), e.getMessage())));
+        }
+        ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
+        tasks.every(Duration.ofSeconds(1), () -> checker.check().ifPresent(ended::complete));
+        tasks.every(Duration.ofSeconds(10), new Compactor(local)::step);
+    }
+
+    private Duration control(long now) {
+        try {
+            supervisor.step();
+        } finally {
+            leadership.step();
+            reader.expire();
+        }
+        peers.reconcile();
+        election.step(now);
+        if (local.leads() && local.config.mode() == StoreConfig.Mode.WITNESS) {
+            quorum.successor().ifPresent(quorum::transferLeadership);
+        }
+        if (leadership
+                .standing()
+                .leader()
+                .filter(node -> !peers.state(node).isDown())
+                .isPresent()) {
+            settledAt = now;
+            return POLL;
+        }
+        mirroring.wake();
+        return now - settledAt < local.record.electionTimeout().multipliedBy(2).toNanos()
+                ? UNSETTLED_POLL
+                : POLL;
+    }
+
+    private Duration mirror() {
+        try {
+            // A new member replays the cluster's past, whose nodes and keys must not be believed.
+            if (local.status().getRunning() && local.record.membership().catchUpTo() == 0) {
+                local.mirror.follow();
+                return POLL;
+            }
+        } catch (CompletionException e) {
+            LOG.debug("the mirror waits for etcd", e);
+        } catch (CorruptValueException e) {
+            local.record.markDamaged(String.valueOf(e.getMessage()));
+        }
+        local.mirror.failWaiters();
+        return POLL;
+    }
+
+    private void advancedFrom(long revision) {
+        watches.advancedFrom(revision);
+        if (keys().modRevision(LeaderClaim.KEY) > revision) {
+            control.wake();
+        }
+    }
+
+    private KeySpace keys() {
+        return local.mirror.keys();
+    }
+
+    @Override
+    public View view() {
+        return new KeySpaceView(keys());
+    }
+
+    @Override
+    public CompletionStage<View> confirmedView() {
+        return reader.read().whenCompleteAsync((_, _) -> {}, tasks::deliver).thenApply(_ -> view());
+    }
+
+    @Override
+    public CompletionStage<Outcome> commit(Transaction transaction) {
+        return quorum.transferEnded().thenCompose(_ -> submit(transaction));
+    }
+
+    private CompletionStage<Outcome> submit(Transaction transaction) {
+        Optional<LeaderClaim> claim = leadership.claim();
+        if (claim.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    new Outcome.NotLeader(leadership.standing().leader()));
+        }
+        PreparedTransaction prepared = new PreparedTransaction(transaction, claim.get(), keys());
+        Optional<Outcome> early = prepared.earlyOutcome();
+        if (early.isPresent()) {
+            return CompletableFuture.completedFuture(early.get());
+        }
+        Outcome unknown = new Outcome.Unknown(Optional.ofNullable(transaction.requestId()));
+        return local.client
+                .txn(prepared.txn())
+                .thenCompose(response -> outcome(prepared, response))
+                .handleAsync(
+                        (outcome, failure) -> failure == null ? outcome : unknown, tasks::deliver);
+    }
+
+    private CompletionStage<Outcome> outcome(
+            PreparedTransaction prepared, Rpc.TxnResponse response) {
+        long revision = response.getHeader().getRevision();
+        return local.mirror
+                .reach(revision)
+                .thenApply(
+                        keys ->
+                                response.getSucceeded()
+                                        ? new Outcome.Done(revision, false)
+                                        : prepared.explainFailure(keys));
+    }
+
+    @Override
+    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
+        return watches.open(keys, after, consumer);
+    }
+
+    @Override
+    public Leadership leadership() {
+        return leadership;
+    }
+
+    /** Returns the membership of the database. */
+    public Quorum quorum() {
+        return quorum;
+    }
+
+    /**
+     * Returns whether a node is a member according to this one, or to one that is further ahead.
+     */
+    public boolean isMember(String node) {
+        return peers.members().contains(node);
+    }
+
+    /** Says in a sentence for operators why the local etcd does not run; empty if it does. */
+    public Optional<String> trouble() {
+        return Optional.of(supervisor.trouble()).filter(words -> !words.isEmpty());
+    }
+
+    /** Completes with the reason if this process must end because it is a copy of another. */
+    public CompletionStage<Problem> ended() {
+        return ended;
+    }
+
+    /** If this member leads, lets another master take over, to prepare a shutdown. Blocks. */
+    public void resign() {
+        try {
+            quorum.successor()
+                    .ifPresent(
+                            node -> quorum.transferLeadership(node).toCompletableFuture().join());
+        } catch (CompletionException e) {
+            LOG.info("no other master took over: {}", e.getMessage());
+        }
+    }
+
+    /**
+     * Leaves etcd running for the next start to adopt; it ends by itself after 30 s without one.
+     */
+    @Override
+    public void close() {
+        control.close();
+        peers.close();
+        local.client.close();
+        mirroring.close();
+        local.markStopped();
+        leadership.step();
+        local.mirror.failWaiters();
+        reader.close();
+        watches.close();
+        tasks.close();
+        sockets.close();
+    }
+}

@@ -1,0 +1,244 @@
+package dev.covey.store;
+
+import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.task.Backoff;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.StoreDirectory;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.peer.PeerState;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.MemberStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the local etcd running: creates or joins the database, restarts after a crash, waits out a
+ * full disk, and starts from scratch when the leader has admitted this node anew. For one thread.
+ */
+final class EtcdSupervisor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdSupervisor.class);
+    private static final Backoff RESTART =
+            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
+    private static final Duration HUNG_AFTER = Duration.ofMinutes(2);
+    private static final int CRASHES_UNTIL_DAMAGED = 4;
+    private static final long MIN_FREE_BYTES = 32 << 20;
+
+    private final LocalMember local;
+    private final PeerNetwork peers;
+    private final EtcdProcess process;
+    private final StoreDirectory directory;
+    private final Clock clock;
+    private final Ids ids;
+    private long startedAt;
+    private long answeredAt;
+    private long ledAt;
+    private int starts;
+    private int crashes;
+    private boolean restartedWithoutLeader;
+    private volatile String trouble = "";
+
+    EtcdSupervisor(
+            LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, Ids ids) {
+        this.local = local;
+        this.peers = peers;
+        this.process = process;
+        this.clock = clock;
+        this.ids = ids;
+        this.directory = new StoreDirectory(local.config.directory());
+        startedAt = clock.nanos();
+        answeredAt = startedAt;
+        ledAt = startedAt;
+    }
+
+    /** Says why etcd does not run, for operators; empty if it runs or is starting. Thread-safe. */
+    String trouble() {
+        return trouble;
+    }
+
+    void step() {
+        process.trimLog();
+        Optional<MemberStatus> leader =
+                peers.connected().entrySet().stream()
+                        .filter(peer -> peer.getValue().getLeader().equals(peer.getKey()))
+                        .map(Map.Entry::getValue)
+                        .max(Comparator.comparingLong(MemberStatus::getTerm));
+        leader.ifPresent(this::followAdmission);
+        String damage = local.record.membership().damage();
+        if (!damage.isEmpty()) {
+            if (process.isAlive()) {
+                stop();
+            }
+            local.markStopped();
+            report(
+                    "This copy of the database is unusable: "
+                            + damage
+                            + ". The other masters replace it if they have a quorum. If they have"
+                            + " none, run 'covey quorum recover' on one of them.");
+        } else if (process.isAlive()) {
+            local.refresh();
+            superviseRunning();
+        } else {
+            local.markStopped();
+            start(leader);
+        }
+    }
+
+    /** A quorum has given this node another member id, so the old copy counts for nothing. */
+    private void followAdmission(MemberStatus leader) {
+        MemberEntry entry = leader.getMembersMap().get(local.node());
+        MemberRecord.Membership own = local.record.membership();
+        boolean outdated =
+                leader.getApplied() < own.catchUpTo()
+                        || leader.getTerm() + leader.getApplied() < local.record.watermark();
+        boolean unidentified =
+                own.memberId() == 0 && directory.hasData() && crashes < CRASHES_UNTIL_DAMAGED;
+        if (entry == null || outdated || unidentified) {
+            return;
+        }
+        if (entry.getId() != own.memberId()) {
+            LOG.info("admitted as a new member: copying the database from {}", leader.getLeader());
+            stop();
+            directory.setDataAside();
+            local.mirror.invalidate();
+            forgetCrashes();
+            local.record.setMembership(
+                    new MemberRecord.Membership(
+                            leader.getClusterId(), entry.getId(), leader.getApplied(), ""));
+        }
+        if (entry.getStarted() && !directory.hasData()) {
+            local.record.markDamaged("its files are missing");
+        }
+    }
+
+    private void start(Optional<MemberStatus> leader) {
+        if (directory.root().toFile().getUsableSpace() < MIN_FREE_BYTES) {
+            forgetCrashes();
+            report(
+                    "The disk of %s is full. The database starts again when %d MiB are free."
+                            .formatted(directory.root(), MIN_FREE_BYTES >> 20));
+            return;
+        }
+        if (starts > 0 && clock.since(startedAt).compareTo(RESTART.after(starts - 1, ids)) < 0) {
+            return;
+        }
+        List<String> flags = new ArrayList<>();
+        flags.add("--election-timeout=" + local.record.electionTimeout().toMillis());
+        if (directory.hasData()) {
+            countCrash();
+        } else if (local.config.mode() == StoreConfig.Mode.FOUNDER
+                && local.record.membership().memberId() == 0) {
+            flags.add("--token=" + ids.id());
+        } else if (leader.filter(this::admits).isPresent()) {
+            flags.add("--join=" + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
+        } else {
+            trouble = "This node has no copy of the database and waits for the active master.";
+            return;
+        }
+        starts++;
+        startedAt = clock.nanos();
+        answeredAt = startedAt;
+        process.start(local.node(), flags);
+    }
+
+    private boolean admits(MemberStatus leader) {
+        MemberEntry entry = leader.getMembersMap().get(local.node());
+        return entry != null
+                && !entry.getStarted()
+                && entry.getId() == local.record.membership().memberId()
+                && peers.isOpen(leader.getLeader());
+    }
+
+    private void countCrash() {
+        if (process.hasCrashed()) {
+            String error = process.lastError();
+            LOG.warn("etcd ended and starts again: {}", error);
+            if (++crashes >= CRASHES_UNTIL_DAMAGED) {
+                local.setCrashLoop(error);
+                trouble = "The database cannot start: " + error;
+            }
+        }
+    }
+
+    private void forgetCrashes() {
+        starts = 0;
+        crashes = 0;
+        local.setCrashLoop("");
+    }
+
+    private void superviseRunning() {
+        if (!local.status().getRunning()) {
+            if (clock.since(answeredAt).compareTo(HUNG_AFTER) > 0) {
+                LOG.warn("etcd has not answered for {} s and starts again", HUNG_AFTER.toSeconds());
+                stop();
+            }
+            return;
+        }
+        trouble = "";
+        answeredAt = clock.nanos();
+        if (clock.since(startedAt).compareTo(STABLE_AFTER) > 0) {
+            forgetCrashes();
+        }
+        if (local.leader().isPresent()) {
+            ledAt = answeredAt;
+            restartedWithoutLeader = false;
+            starts = crashes;
+            applyElectionTimeout();
+        } else if (local.voters().size() == 2
+                && !restartedWithoutLeader
+                && clock.since(ledAt).compareTo(local.record.electionTimeout().multipliedBy(3))
+                        > 0) {
+            // A start finishes an interrupted removal of the other voter: tools/etcd/raftlog.go.
+            restartedWithoutLeader = true;
+            stop();
+        }
+    }
+
+    /**
+     * etcd reads its timeouts at the start. Voters restart in the order of their ids, leader last.
+     */
+    private void applyElectionTimeout() {
+        Duration wanted =
+                local.config.electionTimeout().apply(new KeySpaceView(local.mirror.keys()));
+        if (!local.mirror.isLoaded() || wanted.equals(local.record.electionTimeout())) {
+            return;
+        }
+        boolean ownTurn =
+                local.voters().stream()
+                        .filter(node -> !local.leader().equals(Optional.of(node)))
+                        .filter(node -> local.leads() || node.compareTo(local.node()) < 0)
+                        .map(peers::state)
+                        .filter(PeerState::isConnected)
+                        .allMatch(
+                                peer ->
+                                        peer.caughtUp()
+                                                && peer.status().getElectionTimeoutMillis()
+                                                        == wanted.toMillis());
+        if (ownTurn) {
+            LOG.info("restarting etcd with an election timeout of {} ms", wanted.toMillis());
+            stop();
+            local.record.setElectionTimeout(wanted);
+        }
+    }
+
+    private void stop() {
+        local.markStopped();
+        process.stop();
+    }
+
+    private void report(String words) {
+        if (!words.equals(trouble)) {
+            LOG.error(words);
+        }
+        trouble = words;
+    }
+}

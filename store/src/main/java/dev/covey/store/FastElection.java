@@ -1,0 +1,73 @@
+package dev.covey.store;
+
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.proto.MemberStatus;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Starts an election without waiting for the timeout when the leader's process is known to have
+ * ended. That allows a long timeout, which only silence has to wait for. For one thread.
+ */
+final class FastElection {
+
+    /** Voters stand one after the other, in case the first one's log is too short to win. */
+    private static final Duration TURN = Duration.ofMillis(300);
+
+    private final LocalMember local;
+    private final PeerNetwork peers;
+    private String leader = "";
+    private long term;
+    private OptionalLong downSince = OptionalLong.empty();
+    private boolean stood;
+
+    FastElection(LocalMember local, PeerNetwork peers) {
+        this.local = local;
+        this.peers = peers;
+    }
+
+    void step(long now) {
+        MemberStatus own = local.status();
+        if (!own.getLeader().isEmpty()
+                && (own.getTerm() != term || !own.getLeader().equals(leader))) {
+            leader = own.getLeader();
+            term = own.getTerm();
+            downSince = OptionalLong.empty();
+            stood = false;
+        }
+        if (downSince.isEmpty() && peers.state(leader).isDown()) {
+            downSince = OptionalLong.of(now);
+        }
+        boolean alone = own.getLeader().isEmpty() && local.voters().equals(List.of(local.node()));
+        if (own.getRunning() && (alone || (!stood && isOwnTurn(now)))) {
+            stood = true;
+            var _ = local.client.moveLeader(own.getMemberId());
+        }
+    }
+
+    private boolean isOwnTurn(long now) {
+        if (downSince.isEmpty()) {
+            return false;
+        }
+        List<String> voters = local.voters();
+        List<String> candidates =
+                voters.stream()
+                        .filter(
+                                node ->
+                                        node.equals(local.node())
+                                                || (!node.equals(leader) && peers.isOpen(node)))
+                        .sorted(Comparator.comparing(this::isWitness))
+                        .toList();
+        int rank = candidates.indexOf(local.node());
+        return candidates.size() > voters.size() / 2
+                && rank >= 0
+                && now - downSince.getAsLong() >= rank * TURN.toNanos();
+    }
+
+    private boolean isWitness(String node) {
+        return (node.equals(local.node()) ? local.status() : peers.state(node).status())
+                .getWitness();
+    }
+}

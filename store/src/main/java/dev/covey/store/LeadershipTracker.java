@@ -1,0 +1,130 @@
+package dev.covey.store;
+
+import dev.covey.kv.KeySpace;
+import dev.covey.runtime.store.LeaderClaim;
+import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.Standings;
+import dev.covey.runtime.store.UnavailableException;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.store.proto.Rpc;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Makes the master beside the Raft leader the active one, by writing the {@link LeaderClaim}. A
+ * master that loses the lead, however briefly, never uses that claim again. Thread-safe.
+ */
+final class LeadershipTracker implements Leadership {
+
+    private final LocalMember local;
+    private final LinearizableReader reader;
+    private final Tasks tasks;
+    private final Standings standings;
+    private volatile Optional<LeaderClaim> held = Optional.empty();
+    private volatile Standing standing = Standing.NONE;
+    private CompletableFuture<?> claiming = CompletableFuture.completedFuture(true);
+
+    LeadershipTracker(LocalMember local, LinearizableReader reader, Tasks tasks) {
+        this.local = local;
+        this.reader = reader;
+        this.tasks = tasks;
+        this.standings = new Standings(this::standing, tasks);
+    }
+
+    /** Returns the claim under which this master is active. */
+    Optional<LeaderClaim> claim() {
+        return held;
+    }
+
+    /** Follows the local member's status. Does not block. */
+    synchronized void step() {
+        KeySpace keys = local.mirror.keys();
+        Optional<LeaderClaim> stored = LeaderClaim.of(keys);
+        boolean leads = local.leads();
+        if (!leads || !held.equals(stored)) {
+            held = Optional.empty();
+        }
+        // Callers are sent only to a leader that has claimed, so never to a witness.
+        Optional<String> active =
+                stored.map(LeaderClaim::node)
+                        .filter(
+                                node ->
+                                        local.leader().equals(Optional.of(node))
+                                                && (!leads || held.isPresent()));
+        Standing next = new Standing(role(), held.map(LeaderClaim::epoch), active);
+        if (!next.equals(standing)) {
+            standing = next;
+            standings.changed();
+        }
+        if (leads
+                && held.isEmpty()
+                && claiming.isDone()
+                && local.mirror.isLoaded()
+                && local.config.mode() != StoreConfig.Mode.WITNESS) {
+            claiming =
+                    local.client
+                            .txn(LeaderClaim.takeOver(keys, local.node(), local.status().getTerm()))
+                            .thenCompose(
+                                    response ->
+                                            local.mirror
+                                                    .reach(response.getHeader().getRevision())
+                                                    .thenAccept(after -> adopt(response, after)));
+        }
+    }
+
+    private synchronized void adopt(Rpc.TxnResponse response, KeySpace after) {
+        if (response.getSucceeded()) {
+            held =
+                    LeaderClaim.of(after)
+                            .filter(
+                                    claim ->
+                                            claim.revision() == response.getHeader().getRevision());
+            step();
+        }
+    }
+
+    private Standing.Role role() {
+        if (local.leader().isEmpty()) {
+            return Standing.Role.NONE;
+        }
+        if (local.leads()) {
+            return Standing.Role.LEADER;
+        }
+        return local.voters().contains(local.node())
+                ? Standing.Role.FOLLOWER
+                : Standing.Role.LEARNER;
+    }
+
+    @Override
+    public Standing standing() {
+        return standing;
+    }
+
+    @Override
+    public Registration onChange(Consumer<Standing> consumer) {
+        return standings.onChange(consumer);
+    }
+
+    @Override
+    public CompletionStage<Void> confirm() {
+        Optional<LeaderClaim> claim = held;
+        if (claim.isEmpty()) {
+            return CompletableFuture.failedFuture(notActive());
+        }
+        return reader.read()
+                .whenCompleteAsync((_, _) -> {}, tasks::deliver)
+                .thenAccept(
+                        keys -> {
+                            if (!LeaderClaim.of(keys).equals(claim)) {
+                                throw notActive();
+                            }
+                        });
+    }
+
+    private static UnavailableException notActive() {
+        return new UnavailableException("this master is not the active one");
+    }
+}

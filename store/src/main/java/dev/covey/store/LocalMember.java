@@ -1,0 +1,136 @@
+package dev.covey.store;
+
+import dev.covey.kv.KeySpace;
+import dev.covey.store.etcd.EtcdClient;
+import dev.covey.store.etcd.Mirror;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.MemberStatus;
+import dev.covey.store.proto.Rpc;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** The status of the local etcd, as this member and its peers use it. Thread-safe. */
+final class LocalMember implements PeerNetwork.Owner {
+
+    final StoreConfig config;
+    final MemberRecord record;
+    final EtcdClient client;
+    final Mirror mirror;
+    private volatile MemberStatus raft;
+    private volatile String crashLoop = "";
+
+    LocalMember(
+            StoreConfig config,
+            String process,
+            MemberRecord record,
+            EtcdClient client,
+            Mirror mirror) {
+        this.config = config;
+        this.record = record;
+        this.client = client;
+        this.mirror = mirror;
+        this.raft =
+                MemberStatus.newBuilder()
+                        .setProcess(process)
+                        .setWitness(config.mode() == StoreConfig.Mode.WITNESS)
+                        .build();
+    }
+
+    @Override
+    public String node() {
+        return config.node();
+    }
+
+    @Override
+    public MemberStatus status() {
+        MemberRecord.Membership membership = record.membership();
+        boolean loaded = mirror.isLoaded();
+        KeySpace keys = mirror.keys();
+        return raft.toBuilder()
+                .setClusterId(membership.clusterId())
+                .setMemberId(membership.memberId())
+                .setDamage(membership.damage().isEmpty() ? crashLoop : membership.damage())
+                .setWatermark(record.watermark())
+                .setElectionTimeoutMillis((int) record.electionTimeout().toMillis())
+                .setRevision(loaded ? keys.revision() : 0)
+                .setHash(keys.hash())
+                .build();
+    }
+
+    @Override
+    public boolean isRolledBack(String peer, MemberStatus status) {
+        return record.isRolledBack(peer, status);
+    }
+
+    /** Returns the node that leads Raft, which may not have claimed yet. */
+    Optional<String> leader() {
+        return Optional.of(raft.getLeader()).filter(node -> !node.isEmpty());
+    }
+
+    boolean leads() {
+        return raft.getLeader().equals(node());
+    }
+
+    Map<String, MemberEntry> members() {
+        return raft.getMembersMap();
+    }
+
+    /** Returns the node ids of the voters, sorted. */
+    List<String> voters() {
+        return members().entrySet().stream()
+                .filter(each -> !each.getValue().getLearner())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** Asks etcd for its status. Blocks until it answers or the call times out. */
+    synchronized void refresh() {
+        try {
+            Rpc.StatusResponse status = client.status().join();
+            boolean unchanged =
+                    raft.getRunning()
+                            && raft.getCommitted() == raft.getApplied()
+                            && raft.getApplied() == status.getRaftIndex();
+            Map<String, MemberEntry> members = unchanged ? members() : client.members().join();
+            String leader =
+                    members.entrySet().stream()
+                            .filter(each -> each.getValue().getId() == status.getLeader())
+                            .map(Map.Entry::getKey)
+                            .findFirst()
+                            .orElse("");
+            raft =
+                    raft.toBuilder()
+                            .setRunning(true)
+                            .setLeader(leader)
+                            .setTerm(status.getRaftTerm())
+                            .setCommitted(status.getRaftIndex())
+                            .setApplied(status.getRaftAppliedIndex())
+                            .clearMembers()
+                            .putAllMembers(members)
+                            .build();
+            MemberRecord.Membership known = record.membership();
+            if (known.memberId() == 0
+                    || (known.catchUpTo() > 0 && raft.getApplied() >= known.catchUpTo())) {
+                Rpc.ResponseHeader ids = status.getHeader();
+                record.setMembership(
+                        new MemberRecord.Membership(
+                                ids.getClusterId(), ids.getMemberId(), 0, known.damage()));
+            }
+        } catch (CompletionException e) {
+            markStopped();
+        }
+    }
+
+    synchronized void markStopped() {
+        raft = raft.toBuilder().setRunning(false).clearLeader().build();
+    }
+
+    /** Reports that etcd cannot start, or with an empty reason that it can again. */
+    void setCrashLoop(String reason) {
+        crashLoop = reason;
+    }
+}

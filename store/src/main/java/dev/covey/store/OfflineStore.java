@@ -1,0 +1,239 @@
+package dev.covey.store;
+
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeyValue;
+import dev.covey.kv.Txn;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.etcd.CorruptValueException;
+import dev.covey.store.etcd.EtcdClient;
+import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.Mirror;
+import dev.covey.store.etcd.SocketDirectory;
+import dev.covey.store.etcd.StoreDirectory;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.Rpc;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads and creates a member's files while its node is stopped, for recovery and restore. It runs a
+ * private etcd without peers. Methods block, and throw {@link ProblemException} if the files are
+ * damaged or the disk fails.
+ *
+ * @param program the executable that {@code tools/etcd} builds
+ * @param node the id of the member
+ */
+public record OfflineStore(Path program, String node) {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Logger LOG = LoggerFactory.getLogger(OfflineStore.class);
+
+    /**
+     * What a member's disk holds.
+     *
+     * @param keys with every write in its log, acknowledged or not
+     * @param committed the last revision that the member knew to be committed
+     * @param voters their node ids; empty if the member's log could not be replayed
+     */
+    public record Contents(KeySpace keys, long committed, Set<String> voters) {}
+
+    /** Reads a member's directory. It works on a temporary copy beside it. */
+    public Contents read(Path directory) {
+        return read(directory, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #read(Path)}, with the history after a revision unless that is compacted. */
+    public Contents read(Path directory, long historyAfter) {
+        StoreDirectory original = new StoreDirectory(directory);
+        StoreDirectory copy = scratch(directory);
+        EtcdProcess.stop(original);
+        try (PrivateEtcd etcd = new PrivateEtcd(this, copy)) {
+            Path source = completeCopy(original);
+            copy.copyDataFrom(source);
+            try {
+                return etcd.readWithLog(historyAfter);
+            } catch (UncheckedIOException | CompletionException e) {
+                // etcd stops at a damaged log, and at the member's own removal.
+                LOG.warn("reading the database file without its log: {}", e.getMessage());
+                etcd.process.stop();
+                StoreDirectory.deleteTree(copy.data());
+                etcd.process.run(node, List.of("--from=" + source), "restore");
+                long last = etcd.replay("commit-index");
+                return new Contents(etcd.load(Math.min(historyAfter, last), last), last, Set.of());
+            }
+        } catch (UncheckedIOException | CompletionException | CorruptValueException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "store_damaged",
+                            "Expected to read the database in %s, but: %s. Use another master or a backup."
+                                    .formatted(directory, e.getMessage())));
+        } finally {
+            StoreDirectory.deleteTree(copy.root());
+        }
+    }
+
+    /** Replaces a directory by a database of one member with these keys, at later revisions. */
+    public void create(Path directory, KeySpace keys, Ids ids) {
+        StoreDirectory empty = scratch(directory);
+        String token = "--token=" + ids.id();
+        try (PrivateEtcd first = new PrivateEtcd(this, empty);
+                PrivateEtcd etcd = new PrivateEtcd(this, cleared(directory))) {
+            // Only a restore can set etcd's revision, and it needs a database file to start from.
+            first.lead(token);
+            first.process.stop();
+            etcd.process.run(
+                    node,
+                    List.of(token, "--from=" + empty.data(), "--bump-revision=" + keys.revision()),
+                    "restore");
+            etcd.lead(token);
+            etcd.fill(keys);
+        } catch (UncheckedIOException | CompletionException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "store_unusable",
+                            "Expected to write a database to %s, but: %s. Check the disk, then repeat."
+                                    .formatted(directory, e.getMessage())));
+        } finally {
+            StoreDirectory.deleteTree(empty.root());
+        }
+    }
+
+    /** A member that was admitted anew has more in its previous copy until it has caught up. */
+    private static Path completeCopy(StoreDirectory directory) {
+        boolean catchingUp =
+                new MemberRecord(directory.root(), TIMEOUT).membership().catchUpTo() > 0;
+        return (catchingUp || !directory.hasData()) && Files.exists(directory.previous())
+                ? directory.previous()
+                : directory.data();
+    }
+
+    private static StoreDirectory scratch(Path directory) {
+        return cleared(directory.resolveSibling(directory.getFileName() + ".tmp"));
+    }
+
+    private static StoreDirectory cleared(Path path) {
+        StoreDirectory directory = new StoreDirectory(path);
+        EtcdProcess.stop(directory);
+        StoreDirectory.deleteTree(path);
+        return directory;
+    }
+
+    private static final class PrivateEtcd implements AutoCloseable {
+        private final OfflineStore owner;
+        private final EtcdProcess process;
+        private final SocketDirectory sockets;
+        private final EtcdClient client;
+        private final Tasks keepAlive = new Tasks("offline-store");
+
+        PrivateEtcd(OfflineStore owner, StoreDirectory directory) {
+            this.owner = owner;
+            process = new EtcdProcess(owner.program, directory);
+            sockets = new SocketDirectory(directory.sockets());
+            client = new EtcdClient(sockets, () -> TIMEOUT);
+            keepAlive.every(Duration.ofSeconds(5), this::status);
+        }
+
+        private Optional<Rpc.StatusResponse> status() {
+            return client.status().handle((status, _) -> Optional.ofNullable(status)).join();
+        }
+
+        Contents readWithLog(long historyAfter) {
+            long committed = replay("commit-index");
+            Map<String, MemberEntry> members = new HashMap<>(client.members().join());
+            members.values().removeIf(MemberEntry::getLearner);
+            process.stop();
+            long last = replay("commit-log");
+            return new Contents(
+                    load(Math.min(historyAfter, last), last),
+                    committed,
+                    Set.copyOf(members.keySet()));
+        }
+
+        /** Applies the log up to the index that a command prints, and returns the revision. */
+        long replay(String command) {
+            long index = Long.parseLong(process.run(owner.node, List.of(), command));
+            return start(List.of(), status -> status.getRaftAppliedIndex() >= index);
+        }
+
+        void lead(String token) {
+            long _ =
+                    start(
+                            List.of(token, "--election-timeout=200"),
+                            status -> status.getLeader() != 0);
+        }
+
+        private long start(List<String> flags, Predicate<Rpc.StatusResponse> ready) {
+            Clock clock = Clock.system();
+            long since = clock.nanos();
+            process.start(owner.node, flags);
+            while (clock.since(since).compareTo(TIMEOUT) < 0 && process.isAlive()) {
+
+                Optional<Rpc.StatusResponse> status = status().filter(ready);
+                if (status.isPresent()) {
+                    return status.get().getHeader().getRevision();
+                }
+                Tasks.pause(POLL);
+            }
+            throw new UncheckedIOException(new IOException(process.lastError()));
+        }
+
+        KeySpace load(long from, long last) {
+            Mirror mirror = new Mirror(client, _ -> {});
+            try {
+                mirror.load(from);
+                CompletableFuture<KeySpace> all = mirror.reach(last);
+                mirror.follow();
+                return all.join();
+            } catch (CompletionException compacted) {
+                mirror.load(last);
+                return mirror.keys();
+            }
+        }
+
+        void fill(KeySpace keys) {
+            List<Txn.Write> batch = new ArrayList<>();
+            long bytes = 0;
+            for (KeyValue kv : keys.list(KeyRange.all())) {
+                long size = (long) kv.key().length() + kv.value().length();
+                if (batch.size() == Transaction.MAX_CHANGES
+                        || bytes + size > Transaction.MAX_BYTES) {
+                    client.txn(new Txn(List.of(), batch)).join();
+                    batch.clear();
+                    bytes = 0;
+                }
+                batch.add(new Txn.Write(kv.key(), kv.value()));
+                bytes += size;
+            }
+            client.txn(new Txn(List.of(), batch)).join();
+        }
+
+        @Override
+        public void close() {
+            keepAlive.close();
+            process.stop();
+            client.close();
+            sockets.close();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.covey.store;
+
+import dev.covey.model.Problem;
+import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.etcd.CorruptValueException;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.MemberStatus;
+import dev.covey.store.proto.PeerObservation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds copies of the database that must not vote: rolled back, duplicated or corrupt. The leader
+ * removes such a member, and the quorum controller admits it again as a learner. For one thread.
+ */
+final class ReplicaChecker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecker.class);
+    private static final Duration SCRUB_INTERVAL = Duration.ofHours(1);
+
+    private final LocalMember local;
+    private final PeerNetwork peers;
+    private final Quorum quorum;
+    private final Clock clock;
+    private int duplicateSightings;
+    private long scrubbedAt;
+
+    ReplicaChecker(LocalMember local, PeerNetwork peers, Quorum quorum, Clock clock) {
+        this.local = local;
+        this.peers = peers;
+        this.quorum = quorum;
+        this.clock = clock;
+        this.scrubbedAt = clock.nanos();
+    }
+
+    /** Runs all checks; call it once a second. Returns why this process must end, if it must. */
+    Optional<Problem> check() {
+        MemberStatus own = local.status();
+        Map<String, MemberStatus> others = peers.connected();
+        List<PeerObservation> seen =
+                others.values().stream()
+                        .flatMap(
+                                peer ->
+                                        Stream.ofNullable(
+                                                peer.getObservationsMap().get(local.node())))
+                        .toList();
+        if (seen.stream()
+                .anyMatch(
+                        as ->
+                                as.getRolledBack()
+                                        && as.getProcess().equals(own.getProcess())
+                                        && as.getMemberId() == own.getMemberId())) {
+            local.record.markDamaged("it is an outdated copy of the data directory");
+        } else if (isOutvoted(own, others)) {
+            local.record.markDamaged("its content differs from that of the majority");
+        } else if (own.getRunning()) {
+            local.record.checkpoint(own, peers.members());
+            scrub();
+        }
+        if (local.leads()) {
+            others.forEach(this::replaceIfDamaged);
+        }
+        // A peer remembers this node's previous process for up to one election timeout.
+        duplicateSightings =
+                seen.stream().allMatch(as -> as.getProcess().equals(own.getProcess()))
+                        ? 0
+                        : duplicateSightings + 1;
+        return duplicateSightings > 2 * local.record.electionTimeout().toSeconds() + 2
+                ? Optional.of(
+                        new Problem.Conflict(
+                                "duplicate_member",
+                                "Expected this master to run once, but the original still answers"
+                                    + " at its address. To make this copy a node of its own, run"
+                                    + " 'covey uninstall --yes' here and join anew."))
+                : Optional.empty();
+    }
+
+    private boolean isOutvoted(MemberStatus own, Map<String, MemberStatus> others) {
+        List<String> voters = local.voters();
+        Map<Long, Long> votes =
+                voters.stream()
+                        .flatMap(node -> Stream.ofNullable(others.get(node)))
+                        .filter(
+                                peer ->
+                                        peer.getRevision() == own.getRevision()
+                                                && peer.getHash() != own.getHash())
+                        .collect(
+                                Collectors.groupingBy(
+                                        MemberStatus::getHash, Collectors.counting()));
+        // One member's word against another's does not say which of them is damaged.
+        return own.getRevision() > 0
+                && votes.values().stream()
+                        .anyMatch(count -> count > Math.max(1, voters.size() / 2));
+    }
+
+    /** Reads the file again, so that damage shows while the other members can still repair it. */
+    private void scrub() {
+        if (local.voters().size() > 2 && clock.since(scrubbedAt).compareTo(SCRUB_INTERVAL) > 0) {
+            scrubbedAt = clock.nanos();
+            try {
+                local.client.scan(0, _ -> {});
+            } catch (CorruptValueException e) {
+                local.record.markDamaged(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void replaceIfDamaged(String node, MemberStatus status) {
+        MemberEntry entry = local.members().get(node);
+        if (entry != null
+                && entry.getId() == status.getMemberId()
+                && !status.getDamage().isEmpty()) {
+            var _ =
+                    quorum.remove(node)
+                            .thenRun(
+                                    () ->
+                                            LOG.warn(
+                                                    "member {} gets a new copy of the database: {}",
+                                                    node,
+                                                    status.getDamage()));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.covey.store;
+
+import dev.covey.model.Endpoint;
+import dev.covey.runtime.store.View;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * The settings of one member.
+ *
+ * @param node its node id, which its certificate must carry
+ * @param listen the address to bind for other members
+ * @param directory absolute; holds this member's files and nothing else
+ * @param program the executable that {@code tools/etcd} builds
+ * @param electionTimeout reads the wanted timeout from the rows; members restart one by one to
+ *     apply a change
+ */
+public record StoreConfig(
+        String node,
+        Mode mode,
+        Endpoint listen,
+        Path directory,
+        Path program,
+        Function<View, Duration> electionTimeout) {
+
+    /** What a member may do. */
+    public enum Mode {
+        /** A master that creates the database if its directory is empty. */
+        FOUNDER,
+        /** A master that waits to be admitted if its directory is empty. */
+        MASTER,
+        /** Holds a copy and votes, but never becomes the active master. */
+        WITNESS
+    }
+}

@@ -1,0 +1,252 @@
+package dev.covey.store.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeyValue;
+import dev.covey.kv.Txn;
+import dev.covey.store.proto.ClusterGrpc;
+import dev.covey.store.proto.KVGrpc;
+import dev.covey.store.proto.MaintenanceGrpc;
+import dev.covey.store.proto.MemberEntry;
+import dev.covey.store.proto.Rpc;
+import dev.covey.store.proto.WatchGrpc;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Calls the local etcd over its Unix socket. Thread-safe. Futures complete on the client's only
+ * network thread, so what depends on them must not block. A failed write may have been applied.
+ */
+public final class EtcdClient implements AutoCloseable {
+
+    private static final int MAX_MESSAGE_BYTES = 16 << 20;
+    private static final int PAGE_KEYS = 5_000;
+    private static final Duration PAGE_TIMEOUT = Duration.ofMinutes(1);
+    private static final String SCHEME = "unix://";
+    private static final String PORT = ":1";
+
+    private final EventLoopGroup thread =
+            new MultiThreadIoEventLoopGroup(
+                    1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
+    private final ManagedChannel channel;
+    private final Supplier<Duration> timeout;
+
+    /** Creates a client whose calls fail after a timeout; etcd need not run yet. */
+    public EtcdClient(SocketDirectory sockets, Supplier<Duration> timeout) {
+        this.timeout = timeout;
+        this.channel =
+                NettyChannelBuilder.forAddress(sockets.address("client"))
+                        .channelType(NioDomainSocketChannel.class)
+                        .eventLoopGroup(thread)
+                        .directExecutor()
+                        .disableRetry()
+                        .overrideAuthority("etcd")
+                        .withOption(ChannelOption.SO_KEEPALIVE, null)
+                        .flowControlWindow(4 << 20)
+                        .usePlaintext()
+                        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                        .build();
+    }
+
+    /** Returns the name of the socket at which etcd dials another member. */
+    public static String peerSocket(String node) {
+        return node + PORT;
+    }
+
+    /** Returns the member's Raft state; needs no quorum. Reconnects without delay. */
+    public CompletableFuture<Rpc.StatusResponse> status() {
+        channel.resetConnectBackoff();
+        return call(MaintenanceGrpc.getStatusMethod(), Rpc.Empty.getDefaultInstance());
+    }
+
+    /** Returns the members that the local one knows, by node id; needs no quorum. */
+    public CompletableFuture<Map<String, MemberEntry>> members() {
+        return call(ClusterGrpc.getMemberListMethod(), Rpc.Empty.getDefaultInstance())
+                .thenApply(EtcdClient::byNode);
+    }
+
+    /**
+     * A new member that replays the past can list a node twice for a moment; either entry will do.
+     */
+    private static Map<String, MemberEntry> byNode(Rpc.MemberListResponse list) {
+        Map<String, MemberEntry> members = new HashMap<>();
+        list.getMembersList().forEach(member -> members.put(node(member), entry(member)));
+        return members;
+    }
+
+    private static String node(Rpc.Member member) {
+        String url = member.getPeerUrls(0);
+        return url.substring(SCHEME.length(), url.length() - PORT.length());
+    }
+
+    private static MemberEntry entry(Rpc.Member member) {
+        return MemberEntry.newBuilder()
+                .setId(member.getId())
+                .setLearner(member.getLearner())
+                .setStarted(!member.getName().isEmpty())
+                .build();
+    }
+
+    /** Adds a node as a learner. */
+    public CompletableFuture<?> addLearner(String node) {
+        var request = Rpc.MemberAddRequest.newBuilder().addPeerUrls(SCHEME + peerSocket(node));
+        return call(ClusterGrpc.getMemberAddMethod(), request.setLearner(true).build());
+    }
+
+    /** Gives a learner a vote. */
+    public CompletableFuture<?> promote(long member) {
+        return call(ClusterGrpc.getMemberPromoteMethod(), id(member));
+    }
+
+    /** Removes a member; etcd never accepts its id again. */
+    public CompletableFuture<?> remove(long member) {
+        return call(ClusterGrpc.getMemberRemoveMethod(), id(member));
+    }
+
+    /** On the leader, hands over to a voter. On a follower, its own id starts an election. */
+    public CompletableFuture<?> moveLeader(long member) {
+        return call(MaintenanceGrpc.getMoveLeaderMethod(), id(member));
+    }
+
+    private static Rpc.MemberId id(long member) {
+        return Rpc.MemberId.newBuilder().setId(member).build();
+    }
+
+    /** Executes a transaction. */
+    public CompletableFuture<Rpc.TxnResponse> txn(Txn txn) {
+        return call(KVGrpc.getTxnMethod(), EtcdCodec.encode(txn));
+    }
+
+    /** Drops the history before a revision on all members. */
+    public CompletableFuture<?> compact(long revision) {
+        return call(
+                KVGrpc.getCompactMethod(),
+                Rpc.CompactionRequest.newBuilder().setRevision(revision).build());
+    }
+
+    /** Returns a revision that includes every write acknowledged before this call. */
+    public CompletableFuture<Long> linearizableRevision() {
+        var anyKey = Rpc.RangeRequest.newBuilder().setKey(EtcdCodec.encode(KeyRange.all().key()));
+        return call(KVGrpc.getRangeMethod(), anyKey.build())
+                .thenApply(response -> response.getHeader().getRevision());
+    }
+
+    /**
+     * Reads all local keys at a revision, page by page. Blocks; needs no quorum.
+     *
+     * @throws CompletionException if etcd does not answer or has compacted the revision
+     * @throws CorruptValueException if the database file is damaged
+     */
+    public void scan(long revision, Consumer<KeyValue> consumer) {
+        ByteString zero = EtcdCodec.encode(KeyRange.all().key());
+        var request =
+                Rpc.RangeRequest.newBuilder()
+                        .setKey(zero)
+                        .setRangeEnd(zero)
+                        .setRevision(revision)
+                        .setSerializable(true)
+                        .setLimit(PAGE_KEYS);
+        while (true) {
+            Rpc.RangeResponse page = page(request);
+            page.getKvsList().forEach(kv -> consumer.accept(EtcdCodec.decode(kv)));
+            if (!page.getMore()) {
+                return;
+            }
+            request.setKey(page.getKvsList().getLast().getKey().concat(zero));
+            request.setLimit(Math.min(PAGE_KEYS, request.getLimit() * 2));
+        }
+    }
+
+    /** etcd limits a page by keys, not bytes; this asks for fewer keys until the page fits. */
+    private Rpc.RangeResponse page(Rpc.RangeRequest.Builder request) {
+        try {
+            return call(KVGrpc.getRangeMethod(), request.build(), PAGE_TIMEOUT).join();
+        } catch (CompletionException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.RESOURCE_EXHAUSTED
+                    || request.getLimit() == 1) {
+                throw e;
+            }
+            return page(request.setLimit(Math.ceilDiv(request.getLimit(), 4)));
+        }
+    }
+
+    /** Watches all keys. The future fails when the watch breaks; cancel it to end the watch. */
+    CompletableFuture<?> watch(long after, Consumer<Rpc.WatchResponse> consumer) {
+        var call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        ByteString zero = EtcdCodec.encode(KeyRange.all().key());
+        var create =
+                Rpc.WatchCreateRequest.newBuilder()
+                        .setKey(zero)
+                        .setRangeEnd(zero)
+                        .setStartRevision(after + 1);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        ClientCalls.asyncBidiStreamingCall(call, new ResponseObserver<>(consumer, end))
+                .onNext(Rpc.WatchRequest.newBuilder().setCreate(create).build());
+        var _ = end.whenComplete((_, _) -> call.cancel("the watch has ended", null));
+        return end;
+    }
+
+    private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request) {
+        return call(method, request, timeout.get());
+    }
+
+    private <Q, R> CompletableFuture<R> call(
+            MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+        CompletableFuture<R> result = new CompletableFuture<>();
+        ClientCalls.asyncUnaryCall(
+                channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(deadline)),
+                request,
+                new ResponseObserver<>(result::complete, result));
+        return result;
+    }
+
+    private record ResponseObserver<R>(Consumer<R> consumer, CompletableFuture<?> end)
+            implements StreamObserver<R> {
+        @Override
+        public void onNext(R response) {
+            try {
+                if (!end.isDone()) {
+                    consumer.accept(response);
+                }
+            } catch (RuntimeException e) {
+                onError(e);
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            end.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onCompleted() {
+            if (!end.isDone()) {
+                onError(Status.UNAVAILABLE.asException());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        var _ = thread.shutdownGracefully();
+    }
+}

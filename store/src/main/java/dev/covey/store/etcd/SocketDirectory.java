@@ -1,0 +1,53 @@
+package dev.covey.store.etcd;
+
+import dev.covey.pki.secretfile.SecretFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Addresses the Unix sockets in a private directory at any depth. An address has at most 107 bytes
+ * (unix(7)), so it names the directory by an open file descriptor. Thread-safe.
+ */
+public final class SocketDirectory implements AutoCloseable {
+
+    private final FileChannel handle;
+    private final Path alias;
+
+    /** Creates the directory if necessary, and opens it. */
+    public SocketDirectory(Path directory) {
+        SecretFile.ownDirectory(directory);
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            handle = FileChannel.open(directory);
+            alias = descriptors.filter(fd -> isSame(fd, directory)).findFirst().orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static boolean isSame(Path link, Path directory) {
+        try {
+            return Files.isSameFile(link, directory);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the address of a socket; it is valid in this process until {@link #close}. */
+    public UnixDomainSocketAddress address(String name) {
+        return UnixDomainSocketAddress.of(alias.resolve(name));
+    }
+
+    @Override
+    public void close() {
+        try {
+            handle.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package dev.covey.store.peer;
+
+import dev.covey.model.Endpoint;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** What the store needs to know about other nodes. Must be thread-safe and quick. */
+public interface PeerDirectory {
+
+    /** Returns the TLS context of both sides. Its trust manager decides which nodes may connect. */
+    SSLContext tls();
+
+    /** Returns where a node listens according to this member's rows, best address first. */
+    List<Endpoint> addresses(String node);
+
+    /** Returns a local port that carries connections to a node over several links, if any. */
+    Optional<Endpoint> proxy(String node);
+
+    /** Returns whether a node was removed and must lose the connections that it has. */
+    boolean isRemoved(String node);
+}

@@ -1,0 +1,297 @@
+package dev.covey.store.peer;
+
+import dev.covey.model.Endpoint;
+import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
+import dev.covey.store.proto.MemberStatus;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Polls one other member and carries etcd's connections to and from it. Thread-safe. */
+final class PeerLink implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration REDIAL = Duration.ofSeconds(1);
+
+    /** etcd's streams carry a heartbeat every 1.7 s, but etcd never gives up on a silent one. */
+    private static final Duration TUNNEL_IDLE = Duration.ofSeconds(15);
+
+    private static final Duration POOL_IDLE = Duration.ofMinutes(1);
+    private static final long MAX_LAG_ENTRIES = 64;
+    private static final int MAX_TUNNELS = 64;
+
+    private final String node;
+    private final PeerNetwork network;
+    private final Tasks tasks;
+    private final Clock clock;
+    private final ServerSocketChannel socket;
+    private final Loop poller;
+
+    private final Set<Tunnel> tunnels = ConcurrentHashMap.newKeySet();
+    private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
+    private volatile long answeredAt;
+
+    private volatile PeerState state = PeerState.UNKNOWN;
+    private volatile @Nullable Session session;
+    private long committedAtLastPoll = Long.MAX_VALUE;
+    private String lastError = "";
+
+    private record Pooled(PeerConnection connection, long since) {}
+
+    private record Session(PeerConnection connection, Endpoint address, List<Endpoint> choices) {}
+
+    PeerLink(
+            String node,
+            PeerNetwork network,
+            UnixDomainSocketAddress local,
+            Tasks tasks,
+            Clock clock)
+            throws IOException {
+        this.node = node;
+        this.network = network;
+        this.tasks = tasks;
+        this.clock = clock;
+        Files.deleteIfExists(local.getPath());
+        socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            socket.bind(local);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+        poller = new Loop("peer-" + node, _ -> poll(), clock);
+        poller.start();
+        tasks.executeHeavy(this::acceptFromEtcd);
+    }
+
+    PeerState state() {
+        PeerState last = state;
+        return last.isConnected() && clock.since(answeredAt).compareTo(network.timeout()) > 0
+                ? last.lost(PeerState.Reachability.SILENT)
+                : last;
+    }
+
+    /** Polls now instead of at the next interval. */
+    void wake() {
+        poller.wake();
+    }
+
+    private Duration poll() {
+        Session old = session;
+        try {
+            Session current = connect(old);
+            MemberStatus own = network.report();
+            current.connection().setReadTimeout(network.timeout().multipliedBy(2));
+            current.connection().send(own);
+            record(current.connection().receive());
+            committedAtLastPoll = own.getCommitted();
+            closeIdle(TUNNEL_IDLE.plus(network.timeout()), POOL_IDLE);
+            return POLL;
+        } catch (IOException e) {
+            disconnect();
+            // A proxy for several links accepts the connection and then closes it.
+            boolean refused =
+                    old == null
+                            && (e instanceof ConnectException
+                                    || e.getCause() instanceof EOFException);
+            update(
+                    state.lost(
+                            refused
+                                    ? PeerState.Reachability.REFUSED
+                                    : PeerState.Reachability.SILENT));
+            if (socket.isOpen() && !lastError.equals(e.toString())) {
+                lastError = e.toString();
+                LOG.info("member {} does not answer: {}", node, lastError);
+            }
+            return old == null ? REDIAL : Duration.ZERO;
+        }
+    }
+
+    /** Keeps a session until it fails, or until a changed address answers. */
+    private Session connect(@Nullable Session old) throws IOException {
+        List<Endpoint> choices = network.addresses(node);
+        if (old != null && old.choices().equals(choices)) {
+            return old;
+        }
+        Session next;
+        try {
+            next = dial(choices);
+            if (old != null && !old.address().equals(next.address())) {
+                disconnect();
+            } else if (old != null) {
+                old.connection().close();
+            }
+        } catch (IOException e) {
+            if (old == null) {
+                throw e;
+            }
+            next = new Session(old.connection(), old.address(), choices);
+        }
+        session = next;
+        return next;
+    }
+
+    private Session dial(List<Endpoint> choices) throws IOException {
+        IOException failure = new IOException("it has no known address");
+        for (Endpoint address : choices) {
+            try {
+                return new Session(
+                        network.dial(node, address, PeerConnection.STATUS), address, choices);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    private void record(MemberStatus status) throws IOException {
+        network.heard(node, status);
+        boolean rolledBack = network.isRolledBack(node, status);
+        boolean healthy = status.getRunning() && !rolledBack;
+        boolean caughtUp =
+                healthy
+                        && status.getRevision() > 0
+                        && !status.getLeader().isEmpty()
+                        && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
+        lastError = "";
+        answeredAt = clock.nanos();
+        update(
+                new PeerState(
+                        PeerState.Reachability.CONNECTED,
+                        status,
+                        rolledBack,
+                        caughtUp,
+                        healthy ? Optional.of(clock.nanos()) : state.healthyAt()));
+    }
+
+    private void update(PeerState next) {
+        boolean wentDown = next.isDown() && !state.isDown();
+        state = next;
+        if (wentDown) {
+            network.peerWentDown();
+        }
+    }
+
+    /** Returns whether both sides have checked each other, so that etcd can reach the member. */
+    boolean isOpen() {
+        PeerState now = state();
+        return now.isHealthy() && network.isAcceptedBy(now.status());
+    }
+
+    private void acceptFromEtcd() {
+        while (socket.isOpen()) {
+            try {
+                openTunnel(socket.accept());
+            } catch (IOException e) {
+                LOG.debug("no tunnel to {}: {}", node, e.toString());
+                Tasks.pause(POLL);
+            }
+        }
+    }
+
+    /** Dials on the accepting thread, so that a link has one handshake at a time. */
+    private void openTunnel(SocketChannel etcd) throws IOException {
+        Session current = session;
+        if (current == null || !isOpen()) {
+            etcd.close();
+            return;
+        }
+        try {
+            Pooled idle = pool.pollFirst();
+            PeerConnection remote =
+                    idle != null
+                            ? idle.connection()
+                            : network.dial(node, current.address(), PeerConnection.TUNNEL);
+            tasks.executeHeavy(() -> tunnelOut(etcd, remote));
+        } catch (IOException e) {
+            etcd.close();
+            throw e;
+        }
+    }
+
+    private void tunnelOut(SocketChannel etcd, PeerConnection remote) {
+        try (etcd) {
+            remote.out.writeUTF(network.process());
+            relay(remote, etcd);
+            pool.addFirst(new Pooled(remote, clock.nanos()));
+        } catch (IOException e) {
+            remote.close();
+            wake();
+        }
+    }
+
+    /** Serves tunnels only to the process that answers at the member's address, not to a copy. */
+    void tunnelIn(PeerConnection remote, UnixDomainSocketAddress local) throws IOException {
+        while (true) {
+            String process = remote.in.readUTF();
+            PeerState now = state;
+            if (!socket.isOpen()
+                    || !now.isConnected()
+                    || now.rolledBack()
+                    || !now.status().getProcess().equals(process)) {
+                return;
+            }
+            try (SocketChannel etcd = SocketChannel.open(local)) {
+                relay(remote, etcd);
+            }
+        }
+    }
+
+    private void relay(PeerConnection remote, SocketChannel etcd) throws IOException {
+        if (tunnels.size() >= MAX_TUNNELS) {
+            throw new IOException("too many tunnels");
+        }
+        Tunnel tunnel = new Tunnel(remote, etcd, clock);
+        tunnels.add(tunnel);
+        try {
+            // A stream may carry bytes one way only, so the poller watches for silence instead.
+            remote.setReadTimeout(Duration.ZERO);
+            tunnel.run(tasks::executeHeavy);
+            remote.setReadTimeout(POOL_IDLE.multipliedBy(2));
+        } finally {
+            tunnels.remove(tunnel);
+        }
+    }
+
+    private void closeIdle(Duration tunnelLimit, Duration poolLimit) {
+        tunnels.stream()
+                .filter(tunnel -> tunnel.idle().compareTo(tunnelLimit) >= 0)
+                .forEach(Tunnel::close);
+        for (Pooled idle : pool) {
+            if (clock.since(idle.since()).compareTo(poolLimit) >= 0 && pool.remove(idle)) {
+                idle.connection().close();
+            }
+        }
+    }
+
+    private void disconnect() {
+        Optional.ofNullable(session).ifPresent(old -> old.connection().close());
+        session = null;
+        closeIdle(Duration.ZERO, Duration.ZERO);
+    }
+
+    @Override
+    public void close() {
+        PeerConnection.closeQuietly(socket);
+        poller.stop();
+        disconnect();
+    }
+}

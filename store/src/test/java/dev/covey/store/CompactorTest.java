@@ -1,0 +1,55 @@
+package dev.covey.store;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.RequestId;
+import dev.covey.runtime.store.Words;
+import dev.covey.store.etcd.EtcdClient;
+import dev.covey.store.etcd.SocketDirectory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class CompactorTest {
+
+    @Test
+    void requestIdsAndHistoryStayBounded(@TempDir Path root) {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(10));
+                SocketDirectory sockets =
+                        new SocketDirectory(cluster.member("a").directory.sockets());
+                EtcdClient etcd = new EtcdClient(sockets, () -> Duration.ofMinutes(1))) {
+            EtcdStore store = cluster.active();
+            long first = store.view().revision();
+            IntStream.range(0, 70_000)
+                    .mapToObj(i -> new RequestId("test", "" + i, 0, store.view().revision()))
+                    .map(
+                            id ->
+                                    store.commit(
+                                            Words.change(Words.put("k", "x".repeat(400)))
+                                                    .withId(id)))
+                    .gather(Gatherers.windowFixed(200))
+                    .forEach(batch -> batch.forEach(Words::get));
+
+            TestCluster.until(
+                    "the first request is forgotten",
+                    () ->
+                            store.view()
+                                            .outcomeOf(new RequestId("test", "0", 0, first))
+                                            .orElseThrow()
+                                    instanceof Outcome.Unknown);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(
+                            () ->
+                                    assertThatThrownBy(() -> etcd.scan(first, _ -> {}))
+                                            .hasMessageContaining("compacted"));
+        }
+    }
+}

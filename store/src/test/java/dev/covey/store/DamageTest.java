@@ -1,0 +1,180 @@
+package dev.covey.store;
+
+import static dev.covey.runtime.store.Words.text;
+import static dev.covey.store.TestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.kv.KeySpace;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Data directories that are copied, rolled back or corrupt, and what can be read from survivors.
+ */
+class DamageTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final String FLIP = "LC_ALL=C sed -i s/precious/precioux/g etcd/member/snap/db";
+
+    @TempDir Path root;
+
+    private static void inDirectory(TestMember member, String command) {
+        assertThat(TestCluster.shell("cd " + member.directory.root() + " && " + command)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                FLIP,
+                // This also destroys the checksum's marker, so only the comparison of members finds
+                // it.
+                "LC_ALL=C sed -i s/precious./precious!/g etcd/member/snap/db",
+                "rm -r ./*",
+                "head -c 9000 /dev/urandom >etcd/member/snap/db"
+            })
+    void aDamagedMinorityIsReplacedAndLosesNothing(String damage) {
+        try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
+            TestMember c = cluster.member("c");
+            cluster.write("k", "precious");
+            View _ = cluster.confirmed("c");
+            c.stop();
+            inDirectory(c, damage);
+            c.start();
+            cluster.awaitRemoval("c");
+            cluster.promote("c");
+            assertThat(text(cluster.confirmed("c"), "k")).isEqualTo("precious");
+        }
+    }
+
+    @Test
+    void aRolledBackMemberDoesNotVoteAndComesBackAsALearner() throws IOException {
+        try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
+            TestMember c = cluster.member("c");
+            c.stop();
+            inDirectory(c, "cp -a . ../old");
+            cluster.write("k", "0");
+            QuorumView then = cluster.active().quorum().view();
+            long old = then.term() + then.committed() + 1;
+            c.start();
+            cluster.write("k", "1");
+            Path notes = cluster.member("b").directory.root().resolve("member.json");
+            until(
+                    "b has noted the progress of c",
+                    () ->
+                            Json.read(Files.readAllBytes(notes), MemberRecord.Content.class)
+                                    .peers()
+                                    .stream()
+                                    .anyMatch(
+                                            peer -> peer.node().equals("c") && peer.value() > old));
+            cluster.member("b").stop();
+            cluster.write("k", "only on a and c");
+            cluster.member("a").stop();
+            c.stop();
+            inDirectory(c, "rm -r ./* && cp -a ../old/. .");
+
+            // These two are a majority, and neither has the last write.
+            cluster.member("b").start();
+            c.start();
+            until("c is refused", () -> c.store().trouble().orElse("").contains("outdated copy"));
+
+            cluster.member("a").start();
+            cluster.awaitRemoval("c");
+            cluster.admit("c");
+            assertThat(text(cluster.confirmed("c"), "k")).isEqualTo("only on a and c");
+        }
+    }
+
+    @Test
+    void aSecondCopyEndsAndLeavesTheOriginalAlone() {
+        try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
+            TestMember c = cluster.member("c");
+            TestMember copy = cluster.add("c", StoreConfig.Mode.MASTER);
+            c.stop();
+            inDirectory(c, "cp -a . " + copy.directory.root());
+            c.start();
+            copy.start();
+            cluster.write("k", "1");
+            assertThat(Words.get(copy.store().ended()).code()).isEqualTo("duplicate_member");
+            assertThat(text(copy.store().view(), "k")).isEmpty();
+            assertThat(text(cluster.confirmed("c"), "k")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void theOnlyCopyRefusesToServeDamagedRows() {
+        try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
+            TestMember a = cluster.member("a");
+            cluster.write("k", "precious");
+            a.stop();
+            inDirectory(a, FLIP);
+            assertThatThrownBy(a::start)
+                    .hasMessageContainingAll("'k'", "checksum", "backup restore");
+        }
+    }
+
+    @Test
+    void everyKindOfSurvivorCanBeReadWithAllThatItAcknowledged() {
+        try (TestCluster cluster =
+                new TestCluster(root, Duration.ofSeconds(5)).withMasters("b", "removed")) {
+            cluster.add("learner", StoreConfig.Mode.MASTER).start();
+            cluster.write("k", "1");
+            cluster.admit("learner");
+            List.of("learner", "removed").forEach(cluster::confirmed);
+            cluster.member("learner").stop();
+            cluster.change(quorum -> quorum.remove("removed"));
+            long before = cluster.active().view().revision();
+            cluster.write("k", "2");
+            for (String node : List.of("b", "a", "removed")) {
+                cluster.member(node).stopJava();
+                cluster.member(node).signalEtcd("KILL");
+            }
+
+            inDirectory(cluster.member("learner"), "truncate -s 10 etcd/member/wal/*.wal");
+
+            Map.of("a", "2", "b", "2", "learner", "1", "removed", "1")
+                    .forEach(
+                            (node, value) -> {
+                                KeySpace keys =
+                                        new OfflineStore(TestMember.PROGRAM, node)
+                                                .read(cluster.member(node).directory.root(), before)
+                                                .keys();
+                                assertThat(text(new KeySpaceView(keys), "k"))
+                                        .as(node)
+                                        .isEqualTo(value);
+                                assertThat(keys.floor()).isEqualTo(before);
+                            });
+        }
+    }
+
+    @Test
+    void aRestoredDatabaseGrowsAgainWithTheSameRevisionsEverywhere() {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(5))) {
+            TestMember a = cluster.member("a");
+            cluster.write("k", "1");
+            KeySpace next = Incarnation.next(a.store().view().keys());
+            a.stop();
+            new OfflineStore(TestMember.PROGRAM, "a")
+                    .create(a.directory.root(), next, Ids.secure());
+            a.start();
+            View view = cluster.withMasters("b").confirmed("b");
+            assertThat(view.incarnation()).isEqualTo(2);
+            assertThat(view.list("")).hasSize(1).isEqualTo(a.store().view().list(""));
+        }
+    }
+}
