@@ -31,7 +31,7 @@ final class ThreeMasters implements AutoCloseable {
         add("join", string);
         add("join", string);
         token = lastLine("token", "create", "bench", "--role", "admin");
-        lastLine("route", "create", "default");
+        homes.getFirst().covey("route", "create", "default");
         settle();
     }
 

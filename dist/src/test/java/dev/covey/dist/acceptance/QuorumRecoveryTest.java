@@ -124,7 +124,7 @@ final class QuorumRecoveryTest {
             System.out.println(plan);
             assertThat(plan)
                     .contains("is this one", "one", "two", "no: ", "goes on alone")
-                    .contains("Epoch 2 begins", "Nothing was changed", "recover --yes");
+                    .contains("Epoch 2 begins", "Can be lost: the changes after", "Nothing was changed", "recover --yes");
             assertThat(machines.exit(three, "quorum recover")).isZero();
             assertThat(epoch()).contains("\"incarnation\":1");
             assertThat(machines.tried(three, "quorum recover --yes")).contains("End that process");
@@ -140,8 +140,7 @@ final class QuorumRecoveryTest {
             String done = machines.covey(three, "quorum recover --yes");
             System.out.println(done);
             assertThat(done).contains("epoch 2 has begun with 'three' alone", "is kept in");
-            assertThat(machines.tried(three, "quorum recover --yes"))
-                    .contains("only one that votes");
+            assertThat(machines.tried(three, "quorum recover")).contains("Can be lost: nothing");
             long began = System.nanoTime();
             third = Machines.ready(three, machines.start(three, "recovered", "server"));
             until("it is written again", () -> machines.writes(three, "after"));

@@ -111,7 +111,7 @@ final class WitnessTest {
                     .contains("one witness less", "may lose 0 more instead of 1");
             assertThat(machines.tried(two, "node remove third --yes")).contains("use --force");
             machines.covey(two, "node remove third --yes --force");
-            until("two votes are left", () -> votes(two) == 2);
+            until("one vote is left", () -> votes(two) == 1);
             assertThat(witness.await(BOUND)).isNotZero();
             assertThat(witness.output()).contains("was removed from its cluster");
         }
