@@ -37,8 +37,8 @@ public final class Bench {
             findings.say("etcd and its benchmark could not be built: our figures alone.");
         }
         // A measurement that fails or is interrupted leaves no servers behind.
-Runtime.getRuntime().addShutdownHook(new Thread(Bench::killServers));
-findings.say(Figure.header());
+        Runtime.getRuntime().addShutdownHook(new Thread(Bench::killServers));
+        findings.say(Figure.header());
         for (String name : words.isEmpty() ? ALL : words) {
             measure(name, findings);
         }
@@ -46,9 +46,16 @@ findings.say(Figure.header());
         System.exit(0);
     }
 
-    private static void killServers() { ProcessHandle.current().descendants().filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray)")).forEach(ProcessHandle::destroyForcibly); }
+    private static void killServers() {
+        ProcessHandle.current()
+                .descendants()
+                .filter(
+                        process ->
+                                process.info().command().orElse("").matches(".*(java|etcd|xray)"))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
 
-private static void measure(String name, Findings findings) throws IOException {
+    private static void measure(String name, Findings findings) throws IOException {
         switch (name) {
             case "store" -> new StoreBench(findings).run();
             case "failover" -> {

@@ -124,7 +124,11 @@ final class QuorumRecoveryTest {
             System.out.println(plan);
             assertThat(plan)
                     .contains("is this one", "one", "two", "no: ", "goes on alone")
-                    .contains("Epoch 2 begins", "Can be lost: the changes after", "Nothing was changed", "recover --yes");
+                    .contains(
+                            "Epoch 2 begins",
+                            "Can be lost: the changes after",
+                            "Nothing was changed",
+                            "recover --yes");
             assertThat(machines.exit(three, "quorum recover")).isZero();
             assertThat(epoch()).contains("\"incarnation\":1");
             assertThat(machines.tried(three, "quorum recover --yes")).contains("End that process");

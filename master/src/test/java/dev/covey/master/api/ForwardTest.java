@@ -1,5 +1,7 @@
 package dev.covey.master.api;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -206,4 +208,12 @@ final class ForwardTest {
         assertThat(root.with("Covey-Allow-Stale", "false").get(USERS).status()).isEqualTo(503);
         assertThat(root.get("/readyz").status()).isEqualTo(503);
     }
+
+@Test void aWriteWaitsForTheNextActiveMaster() {
+Caller root = start();
+cluster.depose();
+// The delay is the fault here: an election that takes a moment.
+CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m2"));
+
+assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201); }
 }

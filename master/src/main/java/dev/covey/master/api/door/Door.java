@@ -13,11 +13,13 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,9 +91,9 @@ public final class Door implements Function<Request, Response> {
         }
         Endpoint endpoint = match.get().value();
         Call call = call(request, match.get().variables(), endpoint.access());
-        return endpoint.reach() == Reach.LOCAL || elsewhere.leadership().standing().isActive()
+        return endpoint.reach() == Reach.LOCAL
                 ? endpoint.handler().handle(call)
-                : forwarded(endpoint, call);
+                : onActiveMaster(endpoint, call);
     }
 
     private Call call(Request request, Map<String, String> variables, Access access) {
@@ -99,17 +101,27 @@ public final class Door implements Function<Request, Response> {
                 request, variables, admitted(request, access), Call.requestId(request, ids));
     }
 
-    private Response forwarded(Endpoint endpoint, Call call) {
-        boolean already = Forwarded.is(call.request());
-        Optional<Response> answer =
-                already ? Optional.empty() : elsewhere.forwarder().forward(call);
-        if (answer.isPresent()) {
-            return answer.get();
+    private Response onActiveMaster(Endpoint endpoint, Call call) {
+        boolean forwarded = Forwarded.is(call.request());
+        Supplier<Optional<Response>> attempt =
+                () -> {
+                    if (elsewhere.leadership().standing().isActive()) {
+                        return Optional.of(endpoint.handler().handle(call));
+                    }
+                    return forwarded ? Optional.empty() : elsewhere.forwarder().forward(call);
+                };
+        if (forwarded) {
+            return attempt.get().orElseThrow(Door::noActiveMaster);
         }
-        if (endpoint.reach() == Reach.LIVE && !already) {
-            return endpoint.handler().handle(call);
-        }
-        throw new ProblemException(
+        return endpoint.reach() == Reach.LIVE
+                ? attempt.get().orElseGet(() -> endpoint.handler().handle(call))
+                : new FailoverRetry(elsewhere.leadership(), Clock.system())
+                        .run(attempt)
+                        .orElseThrow(Door::noActiveMaster);
+    }
+
+    private static ProblemException noActiveMaster() {
+        return new ProblemException(
                 new Problem.Unavailable(
                         "Expected an active master, but none can be reached from here. Nothing was"
                                 + " done. Try again in a moment.",

@@ -28,7 +28,10 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -42,6 +45,11 @@ public final class MasterForwarder implements Forwarder {
 
     private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration FIRST_BYTE = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** A master that has handed over in order still answers what it was asked. */
+    private static final int POLLS_AFTER_REPLACEMENT = 5;
+
     private static final int CHUNK = 16 * 1024;
 
     private static final List<String> PASSED_ON =
@@ -115,7 +123,7 @@ public final class MasterForwarder implements Forwarder {
     public Optional<Response> forward(Call call) {
         Optional<Endpoint> active = active();
         if (active.isEmpty()) {
-            LOG.info("no active master is known: {}", leadership.standing());
+            LOG.debug("no active master is known: {}", leadership.standing());
             return Optional.empty();
         }
         try {
@@ -131,7 +139,7 @@ public final class MasterForwarder implements Forwarder {
                 | HttpConnectTimeoutException
                 | SSLHandshakeException
                 | UnknownHostException e) {
-            LOG.warn("the active master at {} is not reached: {}", active.get(), e.toString());
+            LOG.debug("the active master at {} is not reached: {}", active.get(), e.toString());
             return Optional.empty(); // nothing was sent
         } catch (IOException e) {
             return lost(call);
@@ -141,8 +149,27 @@ public final class MasterForwarder implements Forwarder {
         }
     }
 
+    /** Gives up on a master that was replaced meanwhile: it may be frozen or cut off. */
     private Response send(HttpRequest request) throws IOException, InterruptedException {
-        return answer(client.send(request, HttpResponse.BodyHandlers.ofInputStream()));
+        Optional<String> asked = leadership.standing().leader();
+        var response = client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        try {
+            for (int late = 0; late < POLLS_AFTER_REPLACEMENT; ) {
+                try {
+                    return answer(response.get(POLL.toMillis(), TimeUnit.MILLISECONDS));
+                } catch (TimeoutException e) {
+                    Optional<String> active = leadership.standing().leader();
+                    late += active.isPresent() && !active.equals(asked) ? 1 : 0;
+                }
+            }
+            throw new IOException("another master has become active");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        } finally {
+            if (!response.isDone()) {
+                response.cancel(true);
+            }
+        }
     }
 
     private static boolean refusesOurCertificate(Response response) {

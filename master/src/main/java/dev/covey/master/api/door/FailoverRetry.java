@@ -1,0 +1,49 @@
+package dev.covey.master.api.door;
+
+import dev.covey.master.api.http.Problems;
+import dev.covey.master.api.http.Response;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Holds a write while the active master changes, so that a client sees a pause and no error. It
+ * repeats only what was refused with "nothing was done". Thread-safe; blocks.
+ */
+record FailoverRetry(Leadership leadership, Clock clock) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final int UNAVAILABLE = 503;
+
+    /** Runs an attempt, which is empty if it reached no active master, until one counts. */
+    Optional<Response> run(Supplier<Optional<Response>> attempt) {
+        long since = clock.nanos();
+        while (true) {
+            Standing before = leadership.standing();
+            Optional<Response> answer = answer(attempt);
+            if (answer.filter(response -> response.status() != UNAVAILABLE).isPresent()
+                    || clock.since(since).compareTo(TIMEOUT) > 0
+                    || Thread.currentThread().isInterrupted()) {
+                return answer;
+            }
+            Tasks.pause(PAUSE);
+            if (answer.isPresent() && leadership.standing().equals(before)) {
+                return answer;
+            }
+        }
+    }
+
+    private static Optional<Response> answer(Supplier<Optional<Response>> attempt) {
+        try {
+            return attempt.get();
+        } catch (ProblemException e) {
+            return Optional.of(Problems.response(e.problem()));
+        }
+    }
+}
