@@ -1,0 +1,68 @@
+package dev.covey.runtime.net;
+
+import dev.covey.runtime.task.Tasks;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+
+/**
+ * Serves short conversations with unauthenticated clients, each on a virtual thread. Thread-safe.
+ *
+ * @param lifetime after which a connection is closed, however steadily its client sends
+ */
+public record SocketAcceptor(
+        ConnectionLimiter connections, RateLimiter rate, Duration lifetime, Tasks tasks) {
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+    /** Talks to one client; the acceptor closes the socket afterwards. */
+    @FunctionalInterface
+    public interface Conversation {
+        /** Blocks until the conversation is over. */
+        void run(Socket socket) throws IOException;
+    }
+
+    /**
+     * Accepts until the listener is closed. Call it on a platform thread: during a flood it never
+     * waits, so a virtual thread would keep its carrier from all others.
+     */
+    public void serve(ServerSocket listener, Conversation conversation) {
+        while (!listener.isClosed()) {
+            try {
+                admit(listener.accept(), conversation);
+            } catch (IOException e) {
+                // An open listener fails when the process has no file descriptors left.
+                Tasks.pause(listener.isClosed() ? Duration.ZERO : RETRY_DELAY);
+            }
+        }
+    }
+
+    private void admit(Socket socket, Conversation conversation) {
+        if (!rate.tryAcquire(socket.getInetAddress(), 1)) {
+            close(socket);
+            return;
+        }
+        ConnectionLimiter.Permit permit = connections.admit(socket.getInetAddress(), socket);
+        Tasks.Cancel deadline = tasks.after(lifetime, () -> close(socket));
+        tasks.execute(
+                () -> {
+                    try (socket) {
+                        conversation.run(socket);
+                    } catch (IOException e) {
+                        // The client has left, or a limit has closed its connection.
+                    } finally {
+                        deadline.cancel();
+                        permit.release();
+                    }
+                });
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // The connection is unusable either way.
+        }
+    }
+}
