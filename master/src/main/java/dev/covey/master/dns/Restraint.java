@@ -4,8 +4,7 @@ import dev.covey.runtime.time.Clock;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Arrays;
 
 /**
  * How much each network is answered over UDP, where whoever asks may pretend to be another: a
@@ -16,13 +15,22 @@ final class Restraint {
     /** Answers a second and network (/24 of IPv4, /56 of IPv6). */
     static final int MOST = 50;
 
-    private static final int MOST_NETWORKS = 10_000;
+    /**
+     * Full answers a second to all networks; the rest are sent to TCP, where nobody can pretend.
+     */
+    static final int MOST_IN_TOTAL = 2_000;
+
+    /** Networks share counters by a hash, so that forged senders cannot fill a table. */
+    private static final int COUNTER_BITS = 14;
+
+    private static final long FIBONACCI_HASH = 0x9E3779B97F4A7C15L;
     private static final long SECOND = 1_000_000_000L;
     private static final int HOST_OF_IPV4 = 8;
     private static final int HOST_OF_IPV6 = 8;
 
     private final Clock clock;
-    private final Map<Long, Integer> answered = new HashMap<>();
+    private final int[] asked = new int[1 << COUNTER_BITS];
+    private int answered;
     private long began;
 
     Restraint(Clock clock) {
@@ -41,13 +49,16 @@ final class Restraint {
     Due due(InetAddress asking) {
         if (clock.nanos() - began >= SECOND) {
             began = clock.nanos();
-            answered.clear();
+            Arrays.fill(asked, 0);
+            answered = 0;
         }
-        if (answered.size() >= MOST_NETWORKS) {
-            return Due.NOTHING;
+        int count =
+                ++asked[(int) ((network(asking) * FIBONACCI_HASH) >>> (Long.SIZE - COUNTER_BITS))];
+        if (count <= MOST && answered < MOST_IN_TOTAL) {
+            answered++;
+            return Due.ANSWER;
         }
-        int count = answered.merge(network(asking), 1, Integer::sum);
-        return count <= MOST ? Due.ANSWER : count <= 2 * MOST ? Due.HINT : Due.NOTHING;
+        return count <= 2 * MOST ? Due.HINT : Due.NOTHING;
     }
 
     private static long network(InetAddress address) {

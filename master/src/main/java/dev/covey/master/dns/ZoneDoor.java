@@ -1,5 +1,10 @@
 package dev.covey.master.dns;
 
+import dev.covey.runtime.net.ConnectionLimiter;
+import dev.covey.runtime.net.RateLimiter;
+import dev.covey.runtime.net.SocketAcceptor;
+import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -8,11 +13,10 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** One address on which DNS questions come in, by UDP and TCP (RFC 1035, 7766). */
@@ -20,13 +24,13 @@ final class ZoneDoor implements AutoCloseable {
 
     private static final int SMALL = 512;
     private static final int MOST_OVER_TCP = 4096;
-    private static final int MOST_CONNECTIONS = 64;
+    private static final int MOST_CONNECTIONS = 256;
+    private static final int MOST_PER_NETWORK = 16;
+    private static final Duration LIFETIME = Duration.ofSeconds(10);
     private static final int MOST_QUESTIONS = 16;
     private static final int IDLE_MILLIS = 5000;
 
-    private final Semaphore places = new Semaphore(MOST_CONNECTIONS);
     private final Answering answering;
-    private final Executor threads;
     private final Restraint restraint;
     private final DatagramSocket packets;
     private final ServerSocket connections;
@@ -38,11 +42,10 @@ final class ZoneDoor implements AutoCloseable {
         Optional<byte[]> answer(byte[] packet, int most);
     }
 
-    ZoneDoor(InetSocketAddress at, Answering answering, Executor threads, Restraint restraint)
+    ZoneDoor(InetSocketAddress at, Answering answering, Tasks tasks, Clock clock)
             throws IOException {
         this.answering = answering;
-        this.threads = threads;
-        this.restraint = restraint;
+        this.restraint = new Restraint(clock);
         packets = new DatagramSocket(at);
         try {
             connections = new ServerSocket(at.getPort(), MOST_CONNECTIONS, at.getAddress());
@@ -50,8 +53,15 @@ final class ZoneDoor implements AutoCloseable {
             packets.close();
             throw e;
         }
-        threads.execute(() -> untilClosed(this::takePackets));
-        threads.execute(() -> untilClosed(this::takeConnections));
+        SocketAcceptor acceptor =
+                new SocketAcceptor(
+                        new ConnectionLimiter(MOST_CONNECTIONS, MOST_PER_NETWORK),
+                        RateLimiter.forConnections(clock),
+                        LIFETIME,
+                        tasks);
+        // During a flood these loops never wait, so virtual threads would starve all requests.
+        tasks.executeHeavy(() -> untilClosed(this::takePackets));
+        tasks.executeHeavy(() -> untilClosed(() -> acceptor.serve(connections, this::converse)));
     }
 
     private void untilClosed(Runnable taking) {
@@ -94,43 +104,22 @@ final class ZoneDoor implements AutoCloseable {
         }
     }
 
-    private void takeConnections() {
-        while (!connections.isClosed()) {
-            try {
-                Socket connection = connections.accept();
-                if (places.tryAcquire()) {
-                    threads.execute(() -> converse(connection));
-                } else {
-                    connection.close();
-                }
-            } catch (IOException e) {
-                // It was closed, or whoever came is gone.
+    private void converse(Socket connection) throws IOException {
+        connection.setSoTimeout(IDLE_MILLIS);
+        DataInputStream in = new DataInputStream(connection.getInputStream());
+        for (int i = 0; i < MOST_QUESTIONS; i++) {
+            int length = in.readUnsignedShort();
+            Optional<byte[]> answer =
+                    length > SMALL
+                            ? Optional.empty()
+                            : answering.answer(in.readNBytes(length), MOST_OVER_TCP);
+            if (answer.isEmpty()) {
+                return;
             }
-        }
-    }
-
-    private void converse(Socket connection) {
-        try (connection) {
-            connection.setSoTimeout(IDLE_MILLIS);
-            DataInputStream in = new DataInputStream(connection.getInputStream());
-            for (int i = 0; i < MOST_QUESTIONS; i++) {
-                int length = in.readUnsignedShort();
-                Optional<byte[]> answer =
-                        length > SMALL
-                                ? Optional.empty()
-                                : answering.answer(in.readNBytes(length), MOST_OVER_TCP);
-                if (answer.isEmpty()) {
-                    return;
-                }
-                byte[] bytes = answer.get();
-                ByteBuffer whole = ByteBuffer.allocate(2 + bytes.length);
-                whole.putShort((short) bytes.length).put(bytes);
-                connection.getOutputStream().write(whole.array());
-            }
-        } catch (IOException e) {
-            // They hung up, or said nothing for too long.
-        } finally {
-            places.release();
+            byte[] bytes = answer.get();
+            ByteBuffer whole = ByteBuffer.allocate(2 + bytes.length);
+            whole.putShort((short) bytes.length).put(bytes);
+            connection.getOutputStream().write(whole.array());
         }
     }
 

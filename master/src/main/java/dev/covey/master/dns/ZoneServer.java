@@ -7,6 +7,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,7 @@ public final class ZoneServer implements AutoCloseable {
 
     private final Store store;
     private final String self;
-    private final Executor threads;
+    private final Tasks threads;
     private final Clock clock;
     private final List<ZoneDoor> doors = new ArrayList<>();
     private Optional<Place> served = Optional.empty();
@@ -40,7 +40,7 @@ public final class ZoneServer implements AutoCloseable {
     private record Place(DnsZone zone, Set<String> addresses) {}
 
     /** Answers out of a store, as the node {@code self}. */
-    public ZoneServer(Store store, String self, Executor threads, Clock clock) {
+    public ZoneServer(Store store, String self, Tasks threads, Clock clock) {
         this.store = store;
         this.self = self;
         this.threads = threads;
@@ -74,7 +74,7 @@ public final class ZoneServer implements AutoCloseable {
         for (String address : place.addresses()) {
             InetSocketAddress at =
                     new InetSocketAddress(InetAddress.getByName(address), place.zone().port());
-            doors.add(new ZoneDoor(at, this::answer, threads, new Restraint(clock)));
+            doors.add(new ZoneDoor(at, this::answer, threads, clock));
         }
     }
 
