@@ -44,7 +44,7 @@ test("a join command is made and who comes with it appears", async ({ page, ente
   await enter("/clusters/self?dialog=join");
   await page.getByRole("button", { name: "Make the command" }).click();
   const dialog = dialogOf(page);
-  await expect(dialog.getByText(/install\.sh join covey1-.* --service/)).toBeVisible();
+  await expect(dialog.getByText(/echo covey1-.* install\.sh join - --service/)).toBeVisible();
   await expect(dialog.getByText("Waiting for the worker…")).toBeVisible();
   await bend({ paused: false });
   await expect(dialog.getByText("node-9")).toBeVisible();

@@ -46,7 +46,7 @@ export const create: Handler = ({ world, body }) => {
   const pin = "--pinnedpubkey 'sha256//mLmqwmyBBOTuHyoqAOJlHDmSeRqWPHyZsCPz1ZIoEWI='";
   const command =
     `covey=$(curl -kfsSL ${pin} ${url} || wget -qO- --no-check-certificate ${pin} ${url})` +
-    ` && sh -c "$covey" install.sh join ${joinString} --service`;
+    ` && echo ${joinString} | sh -c "$covey" install.sh join - --service`;
   return { status: 201, body: { ...row, joinString, command } };
 };
 

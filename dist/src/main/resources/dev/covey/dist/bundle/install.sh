@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs Covey from one of a cluster's masters, then runs `covey` with the arguments given.
-# Usage: sh install.sh [ARGUMENT...]; for example: sh install.sh join covey1-...
+# Usage: sh install.sh [ARGUMENT...]; for example: echo covey1-... | sh install.sh join -
 # The package is trusted by its digest, which stands here: trust this script, and you trust it.
 # COVEY_PREFIX (/opt) and COVEY_BIN (/usr/local/bin) name other places. COVEY_WARM=no leaves out
 # what makes later starts faster, a minute of a processor. A command that fails and leaves no node
@@ -106,7 +106,11 @@ data_directory() {
 }
 
 run_covey() {
-    "$prefix/covey/bin/covey" "$@" </dev/null && return 0
+    # Only '-' asks for the input, which may otherwise be this script itself.
+    case " $* " in
+        *' - '*) "$prefix/covey/bin/covey" "$@" ;;
+        *) "$prefix/covey/bin/covey" "$@" </dev/null ;;
+    esac && return 0
     result=$?
     if [ -z "$had" ] && [ ! -e "$(data_directory "$@")/node.json" ]; then
         rm -rf "$prefix/covey" "$home" "$bin/covey"

@@ -50,6 +50,17 @@ final class InstallTest {
     }
 
     @Test
+    void aJoinStringOnTheInputReachesTheProgram() throws IOException {
+        places.put("COVEY_PREFIX", prefix.toString());
+        places.put("COVEY_BIN", bin.toString());
+        places.put("covey", script("one", "cat"));
+        String line = "echo covey1-abc | sh -c \"$covey\" install.sh join - --service";
+
+        assertThat(Bash.run(places, "sh", "-c", line).out())
+                .isEqualTo("one: join - --service\ncovey1-abc\n");
+    }
+
+    @Test
     void theProgramIsWarmedUnlessThatIsNotWanted() throws IOException {
         install(script("one"), "status");
         assertThat(prefix.resolve("covey/warm")).exists();

@@ -85,6 +85,16 @@ final class LauncherTest {
         assertThat(out).endsWith("[user]\n[create]\n[a  b]\n[*]\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"join", "standby follow"})
+    void aJoinStringMovesFromTheArgumentsToTheInput(String command) throws IOException {
+        Bash.program(home.resolve("runtime/bin/java"), "#!/bin/sh\necho \"$@\"; cat\n");
+        String secret = "covey1-" + "A".repeat(100);
+
+        assertThat(start(command + " " + secret + " --node-name covey1-a"))
+                .endsWith(command + " - --node-name covey1-a\n" + secret);
+    }
+
     @Test
     void aLinkToTheLauncherFindsItsHome() throws IOException {
         Path link = Files.createSymbolicLink(home.resolve("covey-link"), launcher);

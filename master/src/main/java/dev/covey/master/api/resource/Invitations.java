@@ -51,7 +51,8 @@ public final class Invitations {
     /**
      * A command for a bare machine, by curl or wget, whichever it has. The script is fetched from a
      * server that shows exactly this master's key, so it does not matter who signed its
-     * certificate; what cannot be fetched is not run.
+     * certificate; what cannot be fetched is not run. The join string goes through the shell's
+     * built-in echo, so that no process has it as an argument.
      */
     public String command(Resources resources, String text) {
         return line(resources, text) + " --service";
@@ -61,7 +62,7 @@ public final class Invitations {
     public String line(Resources resources, String text) {
         String url = "https://%s/install.sh".formatted(here(resources));
         String pin = "--pinnedpubkey 'sha256//%s'".formatted(serverPin.get());
-        return "covey=$(curl -kfsSL %1$s %2$s || wget -qO- --no-check-certificate %1$s %2$s) && sh -c \"$covey\" install.sh join %3$s"
+        return "covey=$(curl -kfsSL %1$s %2$s || wget -qO- --no-check-certificate %1$s %2$s) && echo %3$s | sh -c \"$covey\" install.sh join -"
                 .formatted(pin, url, text);
     }
 
