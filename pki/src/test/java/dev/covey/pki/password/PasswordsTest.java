@@ -3,10 +3,9 @@ package dev.covey.pki.password;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.ProblemException;
+import com.sun.management.ThreadMXBean;
 import dev.covey.pki.Refusals;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,28 +72,16 @@ class PasswordsTest {
     }
 
     @Test
-    void aFloodOfLoginsIsRefusedInsteadOfEatingTheMachine() {
-        AtomicInteger refused = new AtomicInteger();
-        AtomicInteger checked = new AtomicInteger();
-        Passwords one = new Passwords(RANDOM, 1);
-        try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < 200; i++) {
-                tasks.execute(
-                        () -> {
-                            try {
-                                one.verifyNobody(GOOD);
-                                checked.incrementAndGet();
-                            } catch (ProblemException e) {
-                                assertThat(e.problem().code()).isEqualTo("too_many_logins");
-                                refused.incrementAndGet();
-                            }
-                        });
-            }
+    void hashesInARowReuseTheirMemory() {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long least = Long.MAX_VALUE;
+        // A collection between two hashes may take the memory, so the best of several counts.
+        for (int i = 0; i < 4; i++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            assertThat(passwords.verifyNobody(GOOD)).isFalse();
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
         }
-        assertThat(refused.get() + checked.get()).isEqualTo(200);
-        assertThat(refused.get()).isPositive();
-        assertThat(checked.get()).isPositive();
-        assertThat(one.verifyNobody(GOOD)).isFalse();
+        assertThat(least).isLessThan(1 << 20);
     }
 
     @Test
