@@ -11,6 +11,9 @@ package dev.covey.model;
 public record AuditSpec(String actor, String action, String subject, String detail)
         implements Spec {
 
+    /** Ends the id of a line that a stranger caused. Such lines never displace the others. */
+    public static final String ANONYMOUS_ID_SUFFIX = "-anon";
+
     public AuditSpec {
         Check.text("actor", actor, 1, 128);
         Check.text("action", action, 1, 63);

@@ -1,6 +1,7 @@
 package dev.covey.master.control.pruning;
 
 import dev.covey.master.rows.SecretIndex;
+import dev.covey.model.AuditSpec;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -43,6 +44,7 @@ public final class PruningController implements Controller {
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
     private static final Duration OPERATIONS_LAST = Duration.ofDays(30);
     private static final int MOST_OPERATIONS = 500;
+    private static final int MOST_ANONYMOUS_ROWS = 2_000;
 
     /** How many rows of kinds whose ids sort by time are kept, and for how long. */
     private record Keep(int rows, Duration time) {}
@@ -105,19 +107,36 @@ public final class PruningController implements Controller {
 
     private static long oldRows(Kind kind, Situation situation, Draft draft) {
         Keep keep = TIMED.getOrDefault(kind, new Keep(0, Duration.ZERO));
-        List<Row> rows = situation.glance().list(Key.specPrefix(kind));
+        Map<Boolean, List<Row>> byAnonymous =
+                situation.glance().list(Key.specPrefix(kind)).stream()
+                        .collect(Collectors.partitioningBy(PruningController::isAnonymous));
         String oldest = Key.specPrefix(kind) + id(situation.time().minus(keep.time()));
-        int surplus = Math.max(0, rows.size() - keep.rows());
         List<Row> gone =
                 Stream.concat(
-                                rows.stream().limit(surplus),
-                                rows.stream()
-                                        .skip(surplus)
-                                        .takeWhile(r -> r.key().compareTo(oldest) < 0))
+                                expired(
+                                        byAnonymous.getOrDefault(false, List.of()),
+                                        keep.rows(),
+                                        oldest),
+                                expired(
+                                        byAnonymous.getOrDefault(true, List.of()),
+                                        MOST_ANONYMOUS_ROWS,
+                                        oldest))
                         .limit(MOST_AT_ONCE)
                         .toList();
         gone.forEach(row -> draft.expect(row.key(), row.modRevision()).delete(row.key()));
         return gone.size();
+    }
+
+    /** Failed logins have their own limit, or a stranger could push everything out of the audit. */
+    private static boolean isAnonymous(Row row) {
+        return row.key().endsWith(AuditSpec.ANONYMOUS_ID_SUFFIX);
+    }
+
+    private static Stream<Row> expired(List<Row> rows, int most, String oldestKey) {
+        int surplus = Math.max(0, rows.size() - most);
+        return Stream.concat(
+                rows.stream().limit(surplus),
+                rows.stream().skip(surplus).takeWhile(r -> r.key().compareTo(oldestKey) < 0));
     }
 
     /** Ids of events and audit lines begin with their milliseconds in 12 hexadecimal digits. */

@@ -71,6 +71,22 @@ class PruningControllerTest {
         assertThat(bench.store.view().list("r/audit/")).hasSize(5);
     }
 
+    @Test
+    void failed_logins_displace_only_each_other() {
+        Instant now = bench.clock.instant();
+        bench.seed.commit(audit(now.minusSeconds(1)));
+        AuditSpec line = new AuditSpec("network:192.0.2.1", "session.fail", "", "");
+        for (int i = 0; i < 2_010; i++) {
+            String id = Ordered.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX;
+            bench.seed.commit(new Draft(bench.store.view()).audit(id, now, line));
+        }
+        bench.pass(Duration.ofMinutes(2));
+
+        assertThat(bench.resources().list(Type.AUDIT))
+                .hasSize(2_001)
+                .anyMatch(kept -> kept.spec().actor().equals("ada"));
+    }
+
     private Draft audit(Instant at) {
         AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
         return new Draft(bench.store.view()).audit(Ordered.id(at, ids), at, line);
