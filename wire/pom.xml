@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>

@@ -1,11 +1,11 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.master.api.helidon.Bounds;
-import dev.covey.master.api.helidon.HttpServer;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reader;
+import dev.covey.master.api.server.Bounds;
+import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.rows.ChallengeAnswers;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.Resource;

@@ -9,11 +9,11 @@ import dev.covey.master.api.ApiPorts;
 import dev.covey.master.api.MasterApi;
 import dev.covey.master.api.auth.LocalRoot;
 import dev.covey.master.api.forward.MasterForwarder;
-import dev.covey.master.api.helidon.Bounds;
-import dev.covey.master.api.helidon.HttpServer;
 import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.resource.Invitations;
 import dev.covey.master.api.resource.TlsProbe;
+import dev.covey.master.api.server.Bounds;
+import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.command.Commands;
 import dev.covey.master.control.operations.Jobs;
 import dev.covey.master.control.operations.Steps;
@@ -157,14 +157,11 @@ final class MasterPart implements MemberPart {
         errands = new Errands(this::ask, around.tasks(), around.ids());
         control = closing.add(new ControlPlane(seat(token), Drive.threads(around.clock())));
         control.start();
+        var at = new InetSocketAddress(node.listen(), node.ports().agents());
         agents =
                 closing.add(
                         new GrpcReception(
-                                new InetSocketAddress(node.listen(), node.ports().agents()),
-                                agentsTls(),
-                                control,
-                                errands,
-                                taken()));
+                                at, agentsTls(), control, errands, taken(), around.clock()));
         // Before anybody can ask: the token of the last start is worth nothing any more.
         new LocalAccess(around).write(token);
         Optional<Path> socket = Optional.of(around.directory().apiSocket());

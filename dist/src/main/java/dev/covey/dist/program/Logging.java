@@ -40,7 +40,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     /** Libraries that tell at length what is of no concern to those who run the program. */
     private static final List<String> TALKATIVE =
-            List.of("org.apache.ratis", "io.helidon", "org.apache.sshd", "io.grpc");
+            List.of("org.apache.ratis", "org.eclipse.jetty", "org.apache.sshd", "io.grpc");
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {

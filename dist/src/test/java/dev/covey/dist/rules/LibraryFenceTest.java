@@ -36,7 +36,7 @@ final class LibraryFenceTest {
                 fence("org.apache.ratis.", ANY, "raft"),
                 fence("io.grpc.", ANY, "wire", "etcd", "agent.driver.xray"),
                 fence("com.google.protobuf.", ANY, "wire", "etcd", "agent", "master.dispatch"),
-                fence("io.helidon.", 1, "master.api"),
+                fence("org.eclipse.jetty.", 1, "master.api"),
                 fence("org.apache.sshd.", 1, "master.provision"),
                 fence("org.bouncycastle.", ANY, "pki"),
                 fence("org.eclipse.angus.", 1, "master"),
@@ -62,8 +62,8 @@ final class LibraryFenceTest {
                         "dist"),
                 fence("io.netty.", 0),
                 fence("com.google.common.", 0),
-                // The HTTP server logs through it; somebody has to tell it where to.
-                fence("java.util.logging.", 1, "master.api.helidon", "dist"),
+                // Some libraries log through it; the program redirects that.
+                fence("java.util.logging.", 1, "dist"),
                 fence("sun.misc.", 0),
                 fence("java.io.ObjectInputStream", 0),
                 fence("java.io.ObjectOutputStream", 0));

@@ -173,7 +173,8 @@ class UnjoinedTest {
     @Test
     void whatIsTooLargeOrNoJoinStringIsRefused() {
         assertThat(visitor.post(asked(code, "x".repeat(40_000)))).startsWith("413 ");
-        assertThat(visitor.post(asked(code, "x".repeat(3_000_000)))).startsWith("413 ");
+        // A stranger who goes on sending far beyond the limit loses the connection.
+        assertThat(visitor.post(asked(code, "x".repeat(3_000_000)))).matches("(413|000) .*");
         assertThat(visitor.post(asked(code, ""))).startsWith("400 ").contains("join_string");
         assertThat(visitor.post(asked(code, "covey"))).startsWith("400 ").contains("join_string");
         assertThat(state()).contains("idle");

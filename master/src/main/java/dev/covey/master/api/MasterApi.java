@@ -1,15 +1,14 @@
 package dev.covey.master.api;
 
 import dev.covey.master.api.auth.Authenticator;
-import dev.covey.master.api.auth.Throttle;
+import dev.covey.master.api.auth.FailedLoginAudit;
+import dev.covey.master.api.auth.LoginThrottle;
+import dev.covey.master.api.auth.PasswordHashingPool;
 import dev.covey.master.api.dialback.DialBack;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Door;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.door.Forwarder;
 import dev.covey.master.api.forward.Mirror;
-import dev.covey.master.api.helidon.HttpServer;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.live.Streams;
@@ -52,6 +51,7 @@ import dev.covey.master.api.resource.SubscriptionEndpoint;
 import dev.covey.master.api.resource.Transfer;
 import dev.covey.master.api.resource.UserEndpoints;
 import dev.covey.master.api.resource.WebhookEndpoints;
+import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.api.shape.Live;
 import dev.covey.master.api.system.EpochEndpoint;
 import dev.covey.master.api.system.Gauges;
@@ -68,7 +68,6 @@ import dev.covey.master.openstack.Stacks;
 import dev.covey.master.subscription.Subscriptions;
 import dev.covey.master.subscription.choice.Boards;
 import dev.covey.master.webhook.Messenger;
-import dev.covey.model.json.Json;
 import dev.covey.pki.token.Tokens;
 import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.resource.Decoded;
@@ -113,13 +112,17 @@ public final class MasterApi implements AutoCloseable {
         Tasks tasks = ports.machine().tasks();
         server = HttpServer.start(listen, handler, ports.machine().clock(), tasks);
         local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
-        looking = List.of(building.mirror().start(tasks), building.abroad.look(tasks));
+        looking =
+                List.of(
+                        building.mirror().start(tasks),
+                        building.abroad.look(tasks),
+                        building.failedLogins.start(tasks));
     }
 
     private static Optional<HttpServer> listenLocally(
             Path socket, Function<Request, Response> handler, ApiPorts.Machine machine) {
         try {
-            return Optional.of(HttpServer.start(socket, handler, machine.clock(), machine.tasks()));
+            return Optional.of(HttpServer.start(socket, handler, machine.tasks()));
         } catch (IOException e) {
             LOG.info("Local commands use HTTPS, which is slower: {}", e.getMessage());
             return Optional.empty();
@@ -160,6 +163,7 @@ public final class MasterApi implements AutoCloseable {
         private final Invitations invitations;
         private final Forwarder forwarder;
         private final LinkedClusters abroad;
+        private final FailedLoginAudit failedLogins;
 
         Building(ApiPorts ports) {
             this.ports = ports;
@@ -183,6 +187,7 @@ public final class MasterApi implements AutoCloseable {
                             desk,
                             new Streams(state.store(), reader, live, machine.clock()),
                             authenticator);
+            this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.gauges = new Gauges(reader, live);
             this.forwarder = ports.outside().forwarder().apply(reader);
             this.invitations =
@@ -232,7 +237,7 @@ public final class MasterApi implements AutoCloseable {
                                     () -> invitations.here(reader.local()))
                             .endpoints());
             all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
-            all.add(document(all));
+            all.add(Document.endpoint(all));
             return List.copyOf(all);
         }
 
@@ -366,7 +371,9 @@ public final class MasterApi implements AutoCloseable {
                     new Logins(
                             reader,
                             ports.trust().passwords(),
-                            new Throttle(machine.clock()),
+                            new LoginThrottle(machine.clock()),
+                            new PasswordHashingPool(machine.tasks()::executeHeavy),
+                            failedLogins,
                             ports.outside().loggedIn());
             List<Endpoint> all = new ArrayList<>();
             all.addAll(
@@ -374,20 +381,6 @@ public final class MasterApi implements AutoCloseable {
                             .endpoints());
             all.addAll(new AccountEndpoints(desk, lists, logins, machine.ids()).endpoints());
             return all;
-        }
-
-        private static Endpoint document(List<Endpoint> others) {
-            List<Endpoint> all = new ArrayList<>(others);
-            byte[][] written = new byte[1][];
-            Endpoint self =
-                    Endpoint.reads(
-                            "/v1/openapi.json",
-                            Access.PUBLIC,
-                            Doc.reads("system", "This document.", "application/json"),
-                            call -> Response.of(200, "application/json", written[0]));
-            all.add(self);
-            written[0] = Json.bytes(Document.of(all));
-            return self;
         }
     }
 }

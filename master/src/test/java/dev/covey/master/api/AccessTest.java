@@ -1,6 +1,7 @@
 package dev.covey.master.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -148,6 +149,18 @@ final class AccessTest {
         assertThat(slowed.status()).isEqualTo(429);
         assertThat(slowed.code()).isEqualTo("too_many_logins");
         assertThat(login("nobody", Rig.PASSWORD).status()).isEqualTo(401);
+    }
+
+    @Test
+    void failedLoginsReachTheAuditWithoutUnknownNames() {
+        assertThat(login("anna", "wrong").status()).isEqualTo(401);
+        assertThat(login("typed-password", "anna").status()).isEqualTo(401);
+        rig.time.advance(Duration.ofMinutes(1));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> root.get("/v1/audit").text().contains("session.fail"));
+        assertThat(root.get("/v1/audit").text())
+                .contains("network:127.0.0.1", "2 failed logins", "for anna")
+                .doesNotContain("typed-password");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.api.forward.MasterForwarder;
-import dev.covey.master.api.helidon.Bounds;
+import dev.covey.master.api.server.Bounds;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.Link;
 import dev.covey.model.Meta;

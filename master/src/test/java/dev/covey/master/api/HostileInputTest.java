@@ -125,7 +125,7 @@ final class HostileInputTest {
     void bytesThatAreNoRequestEndTheConnection(String bytes) throws IOException {
         String answer = raw(bytes.substring(0, bytes.length() - 2));
         assertThat(answer).matches("(?s)(HTTP/1.1 4\\d\\d .*)?");
-        assertThat(answer).doesNotContain("at dev.covey", "at io.helidon", "Exception");
+        assertThat(answer).doesNotContain("at dev.covey", "at org.eclipse", "Exception");
     }
 
     @Test

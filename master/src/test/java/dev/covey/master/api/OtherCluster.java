@@ -1,7 +1,7 @@
 package dev.covey.master.api;
 
 import dev.covey.master.api.door.Forwarder;
-import dev.covey.master.api.helidon.Bounds;
+import dev.covey.master.api.server.Bounds;
 import dev.covey.master.fleet.ServerPapers;
 import dev.covey.model.Role;
 import dev.covey.pki.tls.PinnedTrust;

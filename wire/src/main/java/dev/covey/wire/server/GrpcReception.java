@@ -3,6 +3,7 @@ package dev.covey.wire.server;
 import dev.covey.pki.tls.Peer;
 import dev.covey.pki.tls.Tls;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.runtime.time.Clock;
 import dev.covey.wire.link.LinkHost;
 import dev.covey.wire.v1.AgentsGrpc;
 import dev.covey.wire.v1.FromAgent;
@@ -73,8 +74,10 @@ public final class GrpcReception implements AutoCloseable {
             SSLContext tls,
             Reception reception,
             Answers answers,
-            LinkHost links)
+            LinkHost links,
+            Clock clock)
             throws IOException {
+        HandshakeLimiter handshakes = new HandshakeLimiter(clock);
         this.threads =
                 new MultiThreadIoEventLoopGroup(
                         THREADS,
@@ -85,7 +88,8 @@ public final class GrpcReception implements AutoCloseable {
                         .sslContext(sslContext(tls))
                         .bossEventLoopGroup(threads)
                         .workerEventLoopGroup(threads)
-                        .channelFactory(connections::listening)
+                        .channelFactory(() -> handshakes.install(connections.listening()))
+                        .addTransportFilter(handshakes)
                         .directExecutor()
                         .maxInboundMessageSize(MOST_BYTES)
                         .maxInboundMetadataSize(MOST_METADATA_BYTES)

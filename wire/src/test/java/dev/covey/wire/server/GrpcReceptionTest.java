@@ -19,6 +19,7 @@ import dev.covey.pki.tls.Tls;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.x509.Authorities;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.runtime.time.Clock;
 import dev.covey.wire.client.GrpcDialer;
 import dev.covey.wire.errand.Exchange;
 import dev.covey.wire.link.LinkHost;
@@ -37,6 +38,7 @@ import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,7 +123,8 @@ class GrpcReceptionTest {
                         tls(master),
                         hall,
                         (_, exchange) -> exchanges.add(exchange),
-                        links);
+                        links,
+                        Clock.system());
         dialer = new GrpcDialer(() -> tls(worker), Runnable::run);
     }
 
@@ -168,6 +171,29 @@ class GrpcReceptionTest {
         assertThat(line.caller().node()).isEqualTo("w1");
         assertThat(line.caller().keyPin()).isEqualTo(worker.key().pin());
         assertThat(answers).containsExactly("HEARTBEAT 1");
+    }
+
+    @Test
+    void unfinished_handshakes_displace_each_other_but_no_agent() throws IOException {
+        dial("m1").send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        List<Socket> strangers = new ArrayList<>();
+        try {
+            for (int i = 0; i <= HandshakeLimiter.MAX_PER_NETWORK; i++) {
+                strangers.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+            }
+            strangers.getFirst().setSoTimeout((int) LONG.toMillis());
+            var _ = strangers.getFirst().getInputStream().readAllBytes();
+
+            hall.lines.getFirst().send(seen(1));
+            dial("m1").send(beat(1));
+            await().atMost(LONG).until(() -> answers.size() == 1 && hall.heard.size() == 2);
+            assertThat(ends).isEmpty();
+        } finally {
+            for (Socket stranger : strangers) {
+                stranger.close();
+            }
+        }
     }
 
     @Test

@@ -122,6 +122,7 @@ public final class Door implements Function<Request, Response> {
             return Optional.empty();
         }
         Caller caller = known(request).orElseThrow(Door::unknown);
+        request.markAuthenticated();
         boolean mustChange = caller.session().map(Caller.Session::mustChangePassword).orElse(false);
         if (mustChange && access != Access.OWN) {
             throw new ProblemException(

@@ -14,20 +14,43 @@ public final class Request {
     /** The largest body that is read, in bytes. */
     public static final int LARGEST_BODY = 256 * 1024;
 
+    /** The largest body that is read before the caller has authenticated, in bytes. */
+    private static final int LARGEST_ANONYMOUS_BODY = 32 * 1024;
+
     private final Method method;
     private final Target target;
     private final Headers headers;
     private final Body body;
     private final Peer peer;
+    private final Runnable onAuthenticated;
+    private int largestBody = LARGEST_ANONYMOUS_BODY;
     private byte @org.jspecify.annotations.Nullable [] bytes;
 
     /** A request with a body that was not read yet. */
     public Request(Method method, Target target, Headers headers, Body body, Peer peer) {
+        this(method, target, headers, body, peer, () -> {});
+    }
+
+    /** A request whose server wants to know when the caller has authenticated. */
+    public Request(
+            Method method,
+            Target target,
+            Headers headers,
+            Body body,
+            Peer peer,
+            Runnable onAuthenticated) {
         this.method = method;
         this.target = target;
         this.headers = headers;
         this.body = body;
         this.peer = peer;
+        this.onAuthenticated = onAuthenticated;
+    }
+
+    /** Lifts the limits for strangers from this request and its connection. */
+    public void markAuthenticated() {
+        largestBody = LARGEST_BODY;
+        onAuthenticated.run();
     }
 
     /** What is to be done. */
@@ -74,7 +97,7 @@ public final class Request {
         return Optional.empty();
     }
 
-    /** The whole body; larger than {@link #LARGEST_BODY} is refused. */
+    /** The whole body; one that is larger than the caller may send is refused. */
     public byte[] body() {
         byte[] read = bytes;
         if (read == null) {
@@ -100,9 +123,9 @@ public final class Request {
 
     private byte[] readBody() {
         try {
-            byte[] read = body.stream().readNBytes(LARGEST_BODY + 1);
-            if (read.length > LARGEST_BODY) {
-                throw Refusals.tooLarge(LARGEST_BODY);
+            byte[] read = body.stream().readNBytes(largestBody + 1);
+            if (read.length > largestBody) {
+                throw Refusals.tooLarge(largestBody);
             }
             return read;
         } catch (IOException e) {

@@ -4,10 +4,12 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.Response;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -23,6 +25,21 @@ public final class Document {
     private static final String NAMED = "/v1/clusters/{name}/{id}";
 
     private Document() {}
+
+    /** Returns the endpoint that serves the document of the others and of itself. */
+    public static Endpoint endpoint(List<Endpoint> others) {
+        List<Endpoint> all = new ArrayList<>(others);
+        byte[][] written = new byte[1][];
+        Endpoint self =
+                Endpoint.reads(
+                        "/v1/openapi.json",
+                        Access.PUBLIC,
+                        Doc.reads("system", "This document.", "application/json"),
+                        call -> Response.of(200, "application/json", written[0]));
+        all.add(self);
+        written[0] = Json.bytes(of(all));
+        return self;
+    }
 
     /** The document of some endpoints. */
     public static ObjectNode of(List<Endpoint> endpoints) {

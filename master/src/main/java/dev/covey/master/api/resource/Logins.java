@@ -1,7 +1,9 @@
 package dev.covey.master.api.resource;
 
+import dev.covey.master.api.auth.FailedLoginAudit;
 import dev.covey.master.api.auth.Forwarded;
-import dev.covey.master.api.auth.Throttle;
+import dev.covey.master.api.auth.LoginThrottle;
+import dev.covey.master.api.auth.PasswordHashingPool;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.read.Reader;
 import dev.covey.master.command.Actor;
@@ -13,20 +15,20 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordRule;
 import dev.covey.pki.password.Passwords;
+import dev.covey.runtime.net.ClientNetwork;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks passwords, at a pace at which guessing is hopeless. Safe from any thread; blocks. */
 public final class Logins {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
     private static final int LONGEST_NAME = 63;
 
     private final Reader reader;
     private final Passwords passwords;
-    private final Throttle throttle;
+    private final LoginThrottle throttle;
+    private final PasswordHashingPool pool;
+    private final FailedLoginAudit audit;
     private final Consumer<String> loggedIn;
 
     /**
@@ -35,10 +37,17 @@ public final class Logins {
      * @param loggedIn is told the name of each administrator who has logged in
      */
     public Logins(
-            Reader reader, Passwords passwords, Throttle throttle, Consumer<String> loggedIn) {
+            Reader reader,
+            Passwords passwords,
+            LoginThrottle throttle,
+            PasswordHashingPool pool,
+            FailedLoginAudit audit,
+            Consumer<String> loggedIn) {
         this.reader = reader;
         this.passwords = passwords;
         this.throttle = throttle;
+        this.pool = pool;
+        this.audit = audit;
         this.loggedIn = loggedIn;
     }
 
@@ -47,29 +56,46 @@ public final class Logins {
      */
     Resource<AdminSpec, NoStatus> check(Request request, String name, String password) {
         String key = name.substring(0, Math.min(name.length(), LONGEST_NAME));
-        String address = Forwarded.origin(request, reader.local()).getHostAddress();
-        throttle.check(key, address);
+        ClientNetwork network = ClientNetwork.of(Forwarded.origin(request, reader.local()));
         Optional<Resource<AdminSpec, NoStatus>> admin =
                 reader.local().named(Type.ADMIN, key).filter(_ -> key.equals(name));
+        try {
+            throttle.check(key, network);
+            return pool.run(
+                    network,
+                    throttle.rank(key, network),
+                    () -> verify(key, network, admin, password));
+        } catch (ProblemException e) {
+            audit.record(network, admin.map(Resource::name));
+            throw e;
+        }
+    }
+
+    private Resource<AdminSpec, NoStatus> verify(
+            String key,
+            ClientNetwork network,
+            Optional<Resource<AdminSpec, NoStatus>> admin,
+            String password) {
+        // Guesses that were sent at the same time have all passed the first check.
+        throttle.check(key, network);
         boolean right =
                 admin.map(a -> passwords.verify(password, a.spec().passwordHash()))
                         .orElseGet(() -> passwords.verifyNobody(password));
         if (!right) {
-            throttle.failed(key, address);
-            LOG.warn("a login from {} failed", address);
+            throttle.failed(key, network);
             throw new ProblemException(
                     new Problem.Unauthenticated(
                             "Expected the name and password of an administrator, but they do not"
                                     + " fit."));
         }
-        throttle.succeeded(key, address);
+        throttle.succeeded(key, network);
         return admin.orElseThrow();
     }
 
     /** What is stored for a password that someone has chosen. */
     String hash(String password) {
         PasswordRule.check(password);
-        return passwords.hash(password);
+        return pool.run(() -> passwords.hash(password));
     }
 
     Actor actor(Resource<AdminSpec, NoStatus> admin) {

@@ -1,4 +1,4 @@
-package dev.covey.master.api.helidon;
+package dev.covey.master.api.server;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -7,9 +7,9 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * Names become addresses as ever, but nobody is asked for the name of an address. Helidon 4.5 asks
- * for its peer's with each TLS connection and uses it for nothing, which costs seconds, and a
- * thread of the machine, wherever an address has no name. Found by the Java runtime, process-wide.
+ * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers,
+ * which blocks a platform thread for seconds if the peer's name server wants that. The Java runtime
+ * finds this class as a service.
  */
 public final class NamelessPeers extends InetAddressResolverProvider {
 

@@ -1,6 +1,7 @@
-package dev.covey.master.api.helidon;
+package dev.covey.master.api.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
@@ -22,10 +23,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A browser cancels (RST_STREAM) what it still asked for with each page that it leaves. */
+/**
+ * HTTP/2 frame by frame. A browser cancels (RST_STREAM) what it still asked for with each page that
+ * it leaves.
+ */
 @Timeout(60)
-final class CancelledStreamTest {
+final class Http2Test {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int DATA = 0;
@@ -37,6 +43,7 @@ final class CancelledStreamTest {
     private static final int END_HEADERS = 4;
     private static final byte[] CANCEL = {0, 0, 0, 8};
 
+    private final TestTls tls = new TestTls();
     private final Tasks tasks = new Tasks("cancelled");
     private final CountDownLatch finish = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
@@ -45,7 +52,7 @@ final class CancelledStreamTest {
                     new HttpServer.Listen(
                             "127.0.0.1",
                             0,
-                            Optional.empty(),
+                            Optional.of(tls.server()),
                             new Bounds(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
                     this::answer,
                     Clock.system(),
@@ -62,7 +69,8 @@ final class CancelledStreamTest {
 
     @BeforeEach
     void connect() throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
+        socket = tls.client(new Socket(InetAddress.getLoopbackAddress(), server.port()), "h2");
+        socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) PATIENCE.toMillis());
         out = socket.getOutputStream();
         in = new DataInputStream(socket.getInputStream());
@@ -79,6 +87,9 @@ final class CancelledStreamTest {
     }
 
     private Response answer(Request request) {
+        if (!request.target().flag("anonymous")) {
+            request.markAuthenticated();
+        }
         return switch (request.target().path()) {
             case "/empty" -> Response.empty();
             case "/held" -> {
@@ -125,12 +136,16 @@ final class CancelledStreamTest {
     }
 
     private void get(int stream, String path) throws IOException {
+        send(HEADERS, END_STREAM | END_HEADERS, stream, header(path).toByteArray());
+    }
+
+    private static ByteArrayOutputStream header(String path) {
         ByteArrayOutputStream header = new ByteArrayOutputStream();
         header.write(0x82); // :method: GET, from the static table of RFC 7541
         header.write(0x86); // :scheme: http
         literal(header, 0x04, path);
         literal(header, 0x01, "a");
-        send(HEADERS, END_STREAM | END_HEADERS, stream, header.toByteArray());
+        return header;
     }
 
     private static void literal(ByteArrayOutputStream to, int name, String value) {
@@ -163,7 +178,7 @@ final class CancelledStreamTest {
     }
 
     @Test
-    void oneThatIsAnsweredAlreadyIsCancelledForNothing() throws IOException {
+    void aStreamThatIsAnsweredAlreadyIsCancelledForNothing() throws IOException {
         get(1, "/held");
         for (int stream = 3; stream < 100; stream += 4) {
             get(stream, stream % 8 == 3 ? "/empty" : "/quick");
@@ -178,7 +193,7 @@ final class CancelledStreamTest {
     }
 
     @Test
-    void oneThatIsBeingAnsweredEndsWithAllThatItCosts() throws IOException {
+    void aStreamThatIsBeingAnsweredEndsWithAllThatItCosts() throws IOException {
         get(1, "/events");
         while (next().type() != DATA) {}
         cancel(1);
@@ -191,8 +206,60 @@ final class CancelledStreamTest {
         awaitEnd(101);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "empty continuation, 9, 1, 0",
+        "large continuation, 9, 1, 1000",
+        "ping, 6, 0, 8",
+        "settings, 4, 0, 0",
+        "reset, 3, 1, 4",
+        "priority, 2, 1, 5",
+        "unknown, 99, 0, 0"
+    })
+    void aFloodOfFramesEndsTheConnection(String name, int type, int stream, int bytes)
+            throws IOException {
+        if (name.endsWith("continuation")) {
+            send(HEADERS, END_STREAM, 1, new byte[] {(byte) 0x82});
+        } else {
+            get(1, "/held");
+        }
+        assertThatThrownBy(
+                        () -> {
+                            for (int i = 0; i < 1_000_000; i++) {
+                                send(type, 0, stream, new byte[bytes]);
+                            }
+                        })
+                .isInstanceOf(IOException.class);
+    }
+
     @Test
-    void oneThatNeverWasEndsTheConnection() throws IOException {
+    void aStrangerCannotPileUpSmallDataFrames() throws IOException {
+        for (int stream = 1; stream < 41; stream += 2) {
+            get(stream, "/quick?anonymous");
+            awaitEnd(stream);
+        }
+        send(HEADERS, END_HEADERS, 41, header("/held?anonymous").toByteArray());
+        assertThatThrownBy(
+                        () -> {
+                            for (int i = 0; i < 20; i++) {
+                                send(DATA, 0, 41, new byte[1]);
+                            }
+                            get(43, "/quick?anonymous");
+                            awaitEnd(43);
+                        })
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void manySmallHeaderFieldsEndTheConnection() throws IOException {
+        ByteArrayOutputStream header = header("/quick?anonymous");
+        header.writeBytes(ascii("\0\1a\1b".repeat(200)));
+        send(HEADERS, END_STREAM | END_HEADERS, 1, header.toByteArray());
+        assertThatThrownBy(() -> awaitEnd(1)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aStreamThatNeverWasEndsTheConnection() throws IOException {
         get(1, "/quick");
         awaitEnd(1);
         cancel(5);

@@ -3,6 +3,6 @@
  * {@code dev.covey.master.api.http} into bytes on TLS connections, and bounds what a peer may cost.
  */
 @NullMarked
-package dev.covey.master.api.helidon;
+package dev.covey.master.api.server;
 
 import org.jspecify.annotations.NullMarked;
