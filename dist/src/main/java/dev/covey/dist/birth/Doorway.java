@@ -2,16 +2,20 @@ package dev.covey.dist.birth;
 
 import dev.covey.model.Ports;
 import dev.covey.pki.join.DialProof;
+import dev.covey.runtime.net.ConnectionLimiter;
+import dev.covey.runtime.net.RateLimiter;
+import dev.covey.runtime.net.SocketAcceptor;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 
 /**
  * Listens, while checks are made, on the ports that this machine will have as a master, and proves
@@ -20,17 +24,24 @@ import java.util.concurrent.Semaphore;
  */
 final class Doorway implements AutoCloseable {
 
-    private static final int ANSWER_MILLIS = 2000;
-    private static final int MOST_AT_ONCE = 64;
+    private static final Duration LIFETIME = Duration.ofSeconds(4);
+    private static final int MOST_AT_ONCE = 128;
+    private static final int MOST_PER_NETWORK = 32;
 
     private final Map<Integer, ServerSocket> doors = new LinkedHashMap<>();
-    private final Semaphore room = new Semaphore(MOST_AT_ONCE);
+    private final SocketAcceptor acceptor;
     private final DialProof proof;
     private final Tasks tasks;
 
     private Doorway(DialProof proof, Tasks tasks) {
         this.proof = proof;
         this.tasks = tasks;
+        this.acceptor =
+                new SocketAcceptor(
+                        new ConnectionLimiter(MOST_AT_ONCE, MOST_PER_NETWORK),
+                        RateLimiter.forConnections(Clock.system()),
+                        LIFETIME,
+                        tasks);
     }
 
     /** Opens them. */
@@ -53,7 +64,7 @@ final class Doorway implements AutoCloseable {
                 return;
             }
             doors.put(port, door);
-            tasks.execute(() -> welcome(door));
+            tasks.executeHeavy(() -> acceptor.serve(door, this::answer));
         } catch (IOException e) {
             // No socket at all: nothing listens, and the check says what it did not reach.
         }
@@ -64,32 +75,10 @@ final class Doorway implements AutoCloseable {
         return Set.copyOf(doors.keySet());
     }
 
-    private void welcome(ServerSocket door) {
-        try {
-            while (!door.isClosed()) {
-                Socket visitor = door.accept();
-                if (room.tryAcquire()) {
-                    tasks.execute(() -> answer(visitor));
-                } else {
-                    visitor.close();
-                }
-            }
-        } catch (IOException e) {
-            // Closed: the checks are over.
-        }
-    }
-
-    private void answer(Socket visitor) {
-        try (visitor) {
-            visitor.setSoTimeout(ANSWER_MILLIS);
-            proof.answer(visitor.getInputStream(), visitor.getOutputStream());
-            // Who dialled hangs up first, so that the port is free at once for the node.
-            var _ = visitor.getInputStream().read();
-        } catch (IOException e) {
-            // Whoever it was has gone.
-        } finally {
-            room.release();
-        }
+    private void answer(Socket visitor) throws IOException {
+        proof.answer(visitor.getInputStream(), visitor.getOutputStream());
+        // Who dialled hangs up first, so that the port is free at once for the node.
+        var _ = visitor.getInputStream().read();
     }
 
     @Override

@@ -5,14 +5,16 @@ import dev.covey.model.ProblemException;
 import dev.covey.pki.Digest;
 import dev.covey.pki.RandomText;
 import dev.covey.pki.Randomness;
+import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.time.Clock;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Locale;
 
 /**
  * What only those know who read this machine's output or its files: 80 bits, in groups of four.
- * After five wrong ones in a row nobody gets in for a while; after a hundred it is void. Safe from
- * any thread.
+ * After five wrong codes in a row a network gets one try in half a minute; others are not affected.
+ * Safe from any thread.
  */
 final class MachineCode {
 
@@ -27,19 +29,15 @@ final class MachineCode {
 
     private static final int LENGTH = 16;
     private static final int LONGEST = 64;
-    private static final int IN_A_ROW = 5;
-    private static final int IN_ALL = 100;
+    private static final int FREE_TRIES = 5;
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     private final String code;
-    private final Clock clock;
-    private int wrong;
-    private int row;
-    private long since;
+    private final RateLimiter tries;
 
     MachineCode(Randomness random, Clock clock) {
         this.code = RandomText.of(random, ALPHABET, LENGTH);
-        this.clock = clock;
+        this.tries = new RateLimiter(PAUSE, FREE_TRIES, clock);
     }
 
     /** As it is shown. */
@@ -48,24 +46,15 @@ final class MachineCode {
     }
 
     /** Refuses unless this is the code; blanks, dashes and case do not matter. */
-    synchronized void check(String given) {
-        if (wrong >= IN_ALL) {
-            throw locked("Restart 'covey server' for a new one.");
-        }
-        if (row >= IN_A_ROW && clock.since(since).compareTo(PAUSE) < 0) {
+    synchronized void check(String given, InetAddress from) {
+        if (!tries.tryAcquire(from, 1)) {
             throw locked("Try again in %d s.".formatted(PAUSE.toSeconds()));
-        }
-        if (row >= IN_A_ROW) {
-            row = 0;
         }
         boolean brief = given.length() <= LONGEST;
         if (brief && Digest.same(code, plain(given))) {
-            row = 0;
+            tries.refund(from, FREE_TRIES);
             return;
         }
-        wrong++;
-        row++;
-        since = clock.nanos();
         throw new ProblemException(
                 new Problem.Forbidden(
                         WRONG,

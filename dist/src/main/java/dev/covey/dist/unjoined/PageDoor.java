@@ -79,7 +79,8 @@ final class PageDoor implements Function<Request, Response> {
             }
             case "/state" -> {
                 sameSite(request);
-                code.check(request.header(CODE).orElse(""));
+                code.check(request.header(CODE).orElse(""), request.peer().address());
+                request.markAuthenticated();
                 yield read(request, Response.json(state()));
             }
             case "/join" -> join(request);
@@ -108,7 +109,7 @@ final class PageDoor implements Function<Request, Response> {
             throw Refusals.tooLarge(LARGEST);
         }
         ObjectNode asked = request.json();
-        code.check(asked.path("code").asString(""));
+        code.check(asked.path("code").asString(""), request.peer().address());
         attempt.begin(JoinString.parse(asked.path("joinString").asString("")));
         return Response.json(202, state());
     }

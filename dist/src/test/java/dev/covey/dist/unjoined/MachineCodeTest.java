@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -31,7 +32,7 @@ class MachineCodeTest {
 
     private String refusal(String given) {
         try {
-            code.check(given);
+            code.check(given, InetAddress.getLoopbackAddress());
             return "none";
         } catch (ProblemException e) {
             return e.problem().code();
@@ -41,15 +42,9 @@ class MachineCodeTest {
     @Test
     void itIsTakenAsPeopleWriteItAndNothingElseIs() {
         assertThat(code.text()).matches("([2-9a-hjkmnp-z]{4}-){3}[2-9a-hjkmnp-z]{4}");
-        assertThatCode(() -> code.check(code.text())).doesNotThrowAnyException();
-        assertThatCode(
-                        () ->
-                                code.check(
-                                        " "
-                                                + code.text()
-                                                        .toUpperCase(Locale.ROOT)
-                                                        .replace('-', ' ')))
-                .doesNotThrowAnyException();
+        assertThat(refusal(code.text())).isEqualTo("none");
+        assertThat(refusal(" " + code.text().toUpperCase(Locale.ROOT).replace('-', ' ')))
+                .isEqualTo("none");
         assertThat(refusal("")).isEqualTo(MachineCode.WRONG);
         assertThat(refusal(code.text().substring(1))).isEqualTo(MachineCode.WRONG);
         assertThat(refusal(code.text() + "2")).isEqualTo(MachineCode.WRONG);
@@ -58,7 +53,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void afterFiveWrongOnesNobodyGetsInForAWhile() {
+    void afterFiveWrongOnesTheirNetworkWaits() {
         for (int i = 0; i < 5; i++) {
             assertThat(refusal("wrong")).isEqualTo(MachineCode.WRONG);
         }
@@ -70,12 +65,11 @@ class MachineCodeTest {
     }
 
     @Test
-    void afterAHundredWrongOnesItIsVoid() {
-        for (int i = 0; i < 100; i++) {
-            assertThat(refusal("wrong")).isEqualTo(MachineCode.WRONG);
-            nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    void aStrangerCannotLockTheOwnerOut() {
+        for (int i = 0; i < 200; i++) {
+            assertThat(refusal("wrong")).isIn(MachineCode.WRONG, MachineCode.LOCKED);
         }
-        nanos.addAndGet(Duration.ofDays(300).toNanos());
-        assertThat(refusal(code.text())).isEqualTo(MachineCode.LOCKED);
+        assertThatCode(() -> code.check(code.text(), InetAddress.ofLiteral("192.0.2.1")))
+                .doesNotThrowAnyException();
     }
 }
