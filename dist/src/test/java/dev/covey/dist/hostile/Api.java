@@ -15,7 +15,7 @@ final class Api {
     private static final int WARM = 60;
     private static final Pattern TRACE =
             Pattern.compile(
-                    "Exception|\tat |at dev\\.covey|at java\\.|tools\\.jackson|io\\.helidon");
+                    "Exception|\tat |at dev\\.covey|at java\\.|tools\\.jackson|eclipse\\.jetty");
     private static final Pattern VOLATILE =
             Pattern.compile(
                     "\"(revision|generation)\":\\d+|\"status\":\\{[^}]*}|\"continue\":\"\"");

@@ -28,20 +28,18 @@ final class Node implements AutoCloseable {
 
     /** Founds a cluster of one and waits until it is ready. */
     Node(Path directory) throws IOException {
+        this(directory, "create", "hostile");
+    }
+
+    /** Runs a command that starts a node, and waits until the node is ready. */
+    Node(Path directory, String... command) throws IOException {
         this.directory = directory.resolve("data");
         this.log = directory.resolve("node.log");
         this.base = FreePorts.block();
-        this.process =
-                start(
-                        log,
-                        "create",
-                        "hostile",
-                        "--listen",
-                        "127.0.0.1",
-                        "--link0",
-                        "127.0.0.1",
-                        "--port-base",
-                        String.valueOf(base));
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--listen", "127.0.0.1", "--link0", "127.0.0.1"));
+        arguments.addAll(List.of("--port-base", String.valueOf(base)));
+        this.process = start(log, arguments.toArray(String[]::new));
         Awaitility.await("the node is ready")
                 .atMost(BOUND)
                 .until(() -> Files.exists(this.directory.resolve("run/ready")) || died());
@@ -61,7 +59,7 @@ final class Node implements AutoCloseable {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("COVEY_DATA_DIR", directory.toString());
         // A small heap: whatever is kept of what strangers send ends the process.
-        builder.environment().put("COVEY_JAVA_OPTS", "-Xmx256m " + App.flags());
+        builder.environment().put("COVEY_JAVA_OPTS", "-Xmx192m " + App.flags());
         builder.environment().put("HOME", directory.resolve("..").normalize().toString());
         Process started = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         started.getOutputStream().close();
@@ -110,6 +108,11 @@ final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** What the process list shows of it. */
+    String commandLine() throws IOException {
+        return Files.readString(proc("cmdline"));
     }
 
     /** Whether it runs. */

@@ -116,6 +116,8 @@ final class Strangers {
                 all.add(socket);
                 int port = node.port(i % 4 == 0 ? PORTS[i % 3] : PORTS[0]);
                 try {
+                    // The bystander has an address of its own, as it would have in earnest.
+                    socket.bind(new InetSocketAddress("127.1.0." + (1 + i % 50), 0));
                     socket.connect(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 2000);
                 } catch (IOException e) {

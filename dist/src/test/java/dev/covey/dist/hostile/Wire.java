@@ -55,7 +55,12 @@ final class Wire {
 
     /** A TLS connection, with or without a protocol chosen by ALPN. */
     static SSLSocket tls(SSLContext context, int port, String... protocols) throws IOException {
-        Socket plain = open(port);
+        return tls(context, open(port), protocols);
+    }
+
+    /** Starts TLS on a connection. */
+    static SSLSocket tls(SSLContext context, Socket plain, String... protocols) throws IOException {
+        int port = plain.getPort();
         plain.setSoTimeout(CONNECT_MILLIS);
         SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", port, true);
