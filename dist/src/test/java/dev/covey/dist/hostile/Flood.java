@@ -89,7 +89,7 @@ final class Flood implements AutoCloseable {
         String subscription = "GET /sub/" + "A".repeat(24) + " HTTP/1.1\r\nHost: a\r\n\r\n";
         repeat(1000, 1, from -> http1(from, subscription.repeat(500)));
         String guess = post("/v1/session", "{\"name\":\"olga\",\"password\":\"guess\"}");
-        repeat(300, 30, from -> http1(from, guess.repeat(5)));
+        repeat(500, 4, from -> http1(from, guess.repeat(5)));
     }
 
     private void attackHttp2() {
