@@ -35,7 +35,7 @@ final class LibraryFenceTest {
                 fence("org.snakeyaml.", 2, "cli", "dist"),
                 fence("io.grpc.", ANY, "wire", "store", "agent.driver.xray"),
                 fence("com.google.protobuf.", ANY, "wire", "store", "agent", "master.dispatch"),
-                fence("io.helidon.", 1, "master.api"),
+                fence("org.eclipse.jetty.", 1, "master.api"),
                 fence("org.apache.sshd.", 1, "master.provision"),
                 fence("org.bouncycastle.", ANY, "pki"),
                 fence("org.eclipse.angus.", 1, "master"),
@@ -52,8 +52,8 @@ final class LibraryFenceTest {
                 fence("org.slf4j.", ANY, "runtime", "store", "wire", "master", "agent", "dist"),
                 fence("io.netty.", 0),
                 fence("com.google.common.", 0),
-                // The HTTP server logs through it; somebody has to tell it where to.
-                fence("java.util.logging.", 1, "master.api.helidon", "dist"),
+                // Some libraries log through it; the program redirects that.
+                fence("java.util.logging.", 1, "dist"),
                 fence("sun.misc.", 0),
                 fence("java.io.ObjectInputStream", 0),
                 fence("java.io.ObjectOutputStream", 0));

@@ -1,5 +1,7 @@
 package dev.covey.store.peer;
 
+import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.net.RateLimiter;
 import dev.covey.model.Endpoint;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.task.Tasks;
@@ -23,11 +25,12 @@ final class PeerListener implements Closeable {
     private static final Duration ACCEPT_RETRY = Duration.ofMillis(100);
 
     private final ConnectionLimiter handshakes = new ConnectionLimiter(128, 32);
-    private final ServerSocket server;
+    private final RateLimiter rate;
+private final ServerSocket server;
     private final Tasks tasks;
 
-    PeerListener(Endpoint address, Tasks tasks) throws IOException {
-        this.tasks = tasks;
+    PeerListener(Endpoint address, Tasks tasks, Clock clock) throws IOException {
+        this.tasks = tasks; this.rate = RateLimiter.forConnections(clock);
         this.server = new ServerSocket(address.port(), 128, InetAddress.getByName(address.host()));
     }
 
@@ -44,6 +47,7 @@ final class PeerListener implements Closeable {
     private void accept(SSLContext tls, Consumer<PeerConnection> handler) {
         try {
             Socket socket = server.accept();
+if (!rate.tryAcquire(socket.getInetAddress(), 1)) { socket.close(); return; }
             ConnectionLimiter.Permit permit = handshakes.admit(socket.getInetAddress(), socket);
             tasks.execute(
                     () ->
@@ -64,7 +68,7 @@ final class PeerListener implements Closeable {
                         PeerConnection.HANDSHAKE_TIMEOUT,
                         () -> PeerConnection.closeQuietly(socket));
         try {
-            return Optional.of(PeerConnection.accept(socket, tls));
+            PeerConnection peer = PeerConnection.accept(socket, tls); rate.refund(socket.getInetAddress(), 1); return Optional.of(peer);
         } catch (IOException e) {
             LOG.debug("refused {}: {}", socket.getInetAddress(), e.toString());
             PeerConnection.closeQuietly(socket);

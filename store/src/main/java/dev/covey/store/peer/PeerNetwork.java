@@ -70,7 +70,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Starts to answer other members. */
     public void listen(Endpoint address) throws IOException {
-        PeerListener bound = new PeerListener(address, tasks);
+        PeerListener bound = new PeerListener(address, tasks, clock);
         listener = bound;
         bound.start(directory.tls(), this::serve);
     }
