@@ -178,6 +178,7 @@ public final class Joining {
             JsonNode answer = admitted(string, directory, plan, key, again, master);
             JoinReply reply = Json.read(answer, JoinReply.class);
             store(reply, directory, identities, key);
+            SecretFile.write(directory.joinedWith(), string.secretId());
             NodeFile node = node(reply, plan, string);
             directory.write(node);
             return node;

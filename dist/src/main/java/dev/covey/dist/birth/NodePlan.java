@@ -40,8 +40,19 @@ public record NodePlan(
         List<String> faults = new ArrayList<>(Preflight.disk(dataDirectory));
         faults.addAll(Preflight.ports(listen, ports, roles));
         faults.addAll(Preflight.addresses(links.stream().map(Link::address).toList()));
+        if (roles.stream().anyMatch(Role::mayVote)) {
+            links.stream()
+                    .filter(link -> OwnAddress.excludes(listen, link.address()))
+                    .map(this::unheard)
+                    .forEach(faults::add);
+        }
         faults.addAll(certificateFaults(certificate, certificateKey, publicAddress, now));
         return faults;
+    }
+
+    private String unheard(Link link) {
+        return "Expected --link%d to be where this node listens, but it is %s and --listen is %s: other nodes could not connect. Leave one of the two out."
+                .formatted(link.number(), link.address(), listen);
     }
 
     /** Every fault of a certificate that is given for the console's port, as sentences. */
@@ -67,6 +78,11 @@ public record NodePlan(
 
     /** What a person should know although nothing is wrong. */
     public List<String> warnings() {
+        if (OwnAddress.isLoopback(listen)) {
+            return List.of(
+                    "With --listen %s only nodes on this machine can reach this one."
+                            .formatted(listen));
+        }
         return OwnAddress.isPrivate(publicAddress)
                 ? List.of(
                         "The address %s is private: only machines of the same network reach it."

@@ -55,6 +55,9 @@ class JoinCommand implements Runnable {
         Optional<Seat> seat = leaveCurrent ? Optional.empty() : Seat.beside(here, parsed);
         DataDirectory directory = seat.map(Seat::directory).orElse(here);
         seat.map(Seat::portBase).ifPresent(options::offerPorts);
+        if (!leaveCurrent && resumed(directory, parsed, seat.isPresent())) {
+            return;
+        }
         List<String> known = leaveCurrent ? List.of() : occupied(directory);
         NodePlan plan = options.plan();
         Joining joining = new Joining(Clock.system(), Version.text(), connection.output()::note);
@@ -79,6 +82,28 @@ class JoinCommand implements Runnable {
         } else {
             run(directory, node);
         }
+    }
+
+    /** Finishes a join that is repeated after it succeeded; returns false for any other. */
+    private boolean resumed(DataDirectory directory, JoinString parsed, boolean secondary) {
+        NodeFile node = RepeatedJoin.find(directory, parsed, options.nodeName).orElse(null);
+        if (node == null) {
+            return false;
+        }
+        String joined =
+                "This machine has joined cluster '%s' as '%s' already."
+                        .formatted(node.clusterName(), node.name());
+        if (dryRun || secondary || (directory.holder().isPresent() && !service)) {
+            connection
+                    .output()
+                    .done(
+                            Json.object().put("node", node.name()).put("id", node.nodeId()),
+                            joined + " 'covey status' shows how it is.");
+        } else {
+            connection.output().note(joined);
+            run(directory, node);
+        }
+        return true;
     }
 
     private void tellOf(Endpoint master) {

@@ -30,7 +30,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** What this machine is to be: the options that up, create, join and server share. */
 final class NodeOptions {
 
-    @Option(names = "--listen", paramLabel = "ADDRESS", description = "Default: all addresses.")
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            description = "Default: all addresses. One address is also the default of --link0.")
     @Nullable String listen;
 
     @Option(
@@ -42,7 +45,7 @@ final class NodeOptions {
     @Option(
             names = "--public-address",
             paramLabel = "HOST",
-            description = "What users and other nodes dial; default: that of the default route.")
+            description = "What users and other nodes dial; default: the first link.")
     @Nullable String publicAddress;
 
     @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate of the console.")
@@ -74,7 +77,13 @@ final class NodeOptions {
     NodePlan plan() {
         List<Link> all = links.links();
         if (all.isEmpty()) {
-            all.add(new Link(0, OwnAddress.find(), 0));
+            all.add(
+                    new Link(
+                            0,
+                            listen == null || OwnAddress.isWildcard(listen)
+                                    ? OwnAddress.find()
+                                    : listen,
+                            0));
         }
         return new NodePlan(
                 or(nodeName, hostName()),

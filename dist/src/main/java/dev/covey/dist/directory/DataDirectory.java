@@ -79,6 +79,16 @@ public final class DataDirectory {
         return root.resolve("run").resolve("api.sock");
     }
 
+    /** The Unix socket on which every running node tells how it is. */
+    public Path healthSocket() {
+        return root.resolve("run").resolve("node.sock");
+    }
+
+    /** Holds the id, not the secret, of the join string that made this node. */
+    public Path joinedWith() {
+        return root.resolve("joined-with");
+    }
+
     /** Holds the number of the process that runs the node once that can do its work. */
     public Path ready() {
         return root.resolve("run").resolve("ready");
@@ -301,6 +311,19 @@ public final class DataDirectory {
     /** The number of the process that holds the directory, if one does. */
     public Optional<String> holder() {
         return DirectoryLock.holder(root.resolve("lock"));
+    }
+
+    /**
+     * Whether a process holds the directory. Testing the lock takes it for a moment, which could
+     * refuse a node that starts just then; so this tests it only if its last holder is alive.
+     */
+    public boolean isHeld() {
+        try {
+            long pid = Long.parseLong(Files.readString(root.resolve("lock")).strip());
+            return ProcessHandle.of(pid).isPresent() && holder().isPresent();
+        } catch (IOException | NumberFormatException e) {
+            return false;
+        }
     }
 
     /** Deletes what only masters have beside their keys: the database, and the way to the API. */

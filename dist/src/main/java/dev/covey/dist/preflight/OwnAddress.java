@@ -1,5 +1,6 @@
 package dev.covey.dist.preflight;
 
+import dev.covey.pki.x509.IpAddress;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
@@ -53,6 +54,19 @@ public final class OwnAddress {
         return address.isAnyLocalAddress() || address.isLoopbackAddress()
                 ? Optional.empty()
                 : Optional.of(address.getHostAddress());
+    }
+
+    /** True if listening on this address means listening on all. */
+    public static boolean isWildcard(String address) {
+        return IpAddress.is(address) && InetAddress.ofLiteral(address).isAnyLocalAddress();
+    }
+
+    /** True if a node that listens on one address cannot be dialled at another; names may fit. */
+    public static boolean excludes(String listen, String dialled) {
+        return IpAddress.is(listen)
+                && IpAddress.is(dialled)
+                && !isWildcard(listen)
+                && !InetAddress.ofLiteral(listen).equals(InetAddress.ofLiteral(dialled));
     }
 
     /** True if only this machine reaches this address. */

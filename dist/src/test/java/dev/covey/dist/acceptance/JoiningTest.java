@@ -129,8 +129,8 @@ final class JoiningTest {
             assertThat(machines.exit(two, "server --no-page")).as(file + ": " + said).isEqualTo(4);
         }
         assertThat(died).as("attempts that came to nothing").isGreaterThanOrEqualTo(3);
-        boolean whole = two.exitOf(SOON, "test -e /var/lib/covey/node.json") == 0;
-        Running node = machines.start(two, "again", whole ? "server" : "join " + string);
+
+        Running node = machines.start(two, "again", "join " + string);
         Cluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
         assertThat(nodes()).isEqualTo(2);
         System.out.printf("joined after %d kills by a line that works once%n", died);

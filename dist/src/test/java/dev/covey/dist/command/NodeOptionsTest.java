@@ -3,6 +3,7 @@ package dev.covey.dist.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Link;
@@ -10,6 +11,7 @@ import dev.covey.model.Ports;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Role;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -121,5 +123,21 @@ class NodeOptionsTest {
                 NONE,
                 NONE,
                 true);
+    }
+
+    @Test
+    void linksAndThePublicAddressFollowListen() {
+        NodePlan plan = options("--listen", "127.0.0.1").plan();
+        assertThat(plan.links()).containsExactly(new Link(0, "127.0.0.1", 0));
+        assertThat(plan.publicAddress()).isEqualTo("127.0.0.1");
+        assertThat(links("--listen", "::")).isEqualTo(links());
+    }
+
+    @Test
+    void aMasterIsRefusedALinkOnWhichItDoesNotListen() {
+        NodePlan plan = options("--listen", "127.0.0.1", "--link0", "127.0.0.2").plan();
+        assertThat(plan.faults(temp, Set.of(Role.MASTER), Instant.EPOCH))
+                .anyMatch(fault -> fault.contains("it is 127.0.0.2 and --listen is 127.0.0.1"));
+        assertThat(plan.faults(temp, Set.of(Role.WORKER), Instant.EPOCH)).isEmpty();
     }
 }

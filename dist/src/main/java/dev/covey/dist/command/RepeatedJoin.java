@@ -1,0 +1,47 @@
+package dev.covey.dist.command;
+
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.join.JoinString;
+import dev.covey.pki.secretfile.SecretFile;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises {@code covey join} on a machine that belongs to the string's cluster already. */
+final class RepeatedJoin {
+
+    private RepeatedJoin() {}
+
+    /**
+     * Returns the node that this same command made before, or empty if the directory holds no node
+     * of this cluster. Refuses another string or name: they ask for something that is not here.
+     */
+    static Optional<NodeFile> find(
+            DataDirectory directory, JoinString string, @Nullable String name) {
+        Optional<NodeFile> node = directory.node().filter(_ -> trusts(directory, string));
+        if (node.isEmpty()) {
+            return node;
+        }
+        boolean sameString =
+                SecretFile.readText(directory.joinedWith(), 256)
+                        .equals(Optional.of(string.secretId()));
+        if (sameString && (name == null || name.equals(node.get().name()))) {
+            return node;
+        }
+        throw new ProblemException(
+                new Problem.Conflict(
+                        "already_in_cluster",
+                        "Expected no node on this machine, but it is node '%s' of this cluster already. 'covey doctor' checks it, 'covey up --service' starts it, 'covey master add' on a master changes its role. Only if it was removed, or is a copy of another machine's disk: stop it and repeat with --leave-current."
+                                .formatted(node.get().name())));
+    }
+
+    private static boolean trusts(DataDirectory directory, JoinString string) {
+        return new IdentityDirectory(directory.pki())
+                .load()
+                .flatMap(identity -> identity.authorities().withDigest(string.authorityDigest()))
+                .isPresent();
+    }
+}
