@@ -15,7 +15,7 @@ export interface Cluster {
   webhook?: Webhook;
   address?: Address;
   status: {
-    state: "Provisioning" | "Active" | "Degraded" | "Archived";
+    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
     why: string;
     warnings: string[];
   };
@@ -252,7 +252,7 @@ export interface Masters {
   items: {
     node: string;
     name: string;
-    state: "active" | "standby" | "learner" | "witness" | "observer" | "unreachable";
+    state: "active" | "standby" | "learner" | "witness" | "observer" | "unreachable" | "unknown";
     zone: string;
     voter: boolean;
     witness: boolean;

@@ -24,9 +24,9 @@ export function ConnectionBanner() {
     const age = banner.seconds < 1 ? "may be old" : `is ${span(banner.seconds)} old`;
     return (
       <Notice tone="bad" banner live title="The masters have no quorum.">
-        What you see {age}, and nothing can be changed; users stay connected. Start the masters that
-        are down. If they are lost for good, run <code>covey quorum recover</code> on one that is
-        left.
+        What you see {age}, and nothing can be changed; users stay connected.{" "}
+        <code>covey doctor</code> on any node names the cause. Start the masters that are down. If
+        they are lost for good, run <code>covey quorum recover</code> on one that is left.
       </Notice>
     );
   }

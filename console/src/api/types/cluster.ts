@@ -1,6 +1,6 @@
 import type { Meta } from "./shared";
 
-export type ClusterState = "Provisioning" | "Active" | "Degraded" | "Archived";
+export type ClusterState = "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
 
 export interface Cluster extends Meta {
   self: boolean;
@@ -206,7 +206,14 @@ export interface Node extends Meta {
   trafficBytes: number;
 }
 
-export type MasterState = "active" | "standby" | "learner" | "witness" | "observer" | "unreachable";
+export type MasterState =
+  | "active"
+  | "standby"
+  | "learner"
+  | "witness"
+  | "observer"
+  | "unreachable"
+  | "unknown";
 
 export interface Masters {
   items: {

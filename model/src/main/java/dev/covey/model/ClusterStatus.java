@@ -15,6 +15,8 @@ public record ClusterStatus(State state, String why, List<String> warnings) impl
         PROVISIONING,
         ACTIVE,
         DEGRADED,
+        /** No majority confirms a leader. The API derives this state; it is never stored. */
+        UNAVAILABLE,
         ARCHIVED
     }
 

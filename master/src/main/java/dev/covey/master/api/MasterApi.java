@@ -48,6 +48,7 @@ import dev.covey.master.api.resource.OverviewEndpoints;
 import dev.covey.master.api.resource.PartEndpoints;
 import dev.covey.master.api.resource.RouteEndpoints;
 import dev.covey.master.api.resource.SessionEndpoints;
+import dev.covey.master.api.resource.StatusEndpoint;
 import dev.covey.master.api.resource.SubscriptionEndpoint;
 import dev.covey.master.api.resource.Transfer;
 import dev.covey.master.api.resource.UserEndpoints;
@@ -278,7 +279,11 @@ public final class MasterApi implements AutoCloseable {
             List<Endpoint> all = new ArrayList<>();
             all.addAll(new NodeEndpoints(desk, lists, connecting(), transfer).endpoints());
             all.addAll(new LeaveEndpoint(desk, transfer).endpoints());
-            all.addAll(new MasterEndpoints(desk, ports.machine().time()).endpoints());
+            MasterEndpoints masters = new MasterEndpoints(desk, machine.time());
+            all.addAll(masters.endpoints());
+            all.addAll(
+                    new StatusEndpoint(desk, masters, machine.tasks(), machine.clock())
+                            .endpoints());
             all.addAll(new MasterChanges(desk, live.quorum()).endpoints());
             all.addAll(new JoinStringEndpoints(desk, lists, invitations).endpoints());
             DialBack dialBack = new DialBack(machine.tasks(), machine.ids(), machine.clock());

@@ -37,6 +37,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(60)
 final class ForwardTest {
@@ -205,5 +206,23 @@ final class ForwardTest {
         assertThat(stale.header("Covey-Stale-Seconds")).isNotEmpty();
         assertThat(root.with("Covey-Allow-Stale", "false").get(USERS).status()).isEqualTo(503);
         assertThat(root.get("/readyz").status()).isEqualTo(503);
+    }
+
+    @Test
+    void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
+        Caller root = start();
+        assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean()).isTrue();
+        cluster.depose();
+        JsonNode status = root.get("/v1/status").json();
+        assertThat(status.at("/cluster/status/state").asString()).isEqualTo("Unavailable");
+        assertThat(status.at("/masters/quorum/ok").asBoolean()).isFalse();
+        assertThat(status.findValues("active")).noneMatch(JsonNode::asBoolean);
+        assertThat(root.get("/v1/clusters/self").json()).isEqualTo(status.path("cluster"));
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items"))
+                .isEqualTo(status.at("/nodes/items"));
+        assertThat(root.get("/v1/clusters/self/masters").json().path("quorum"))
+                .isEqualTo(status.at("/masters/quorum"));
+        assertThat(root.get("/v1/status?waitMillis=-1").status()).isEqualTo(400);
+        assertThat(standby.caller().get("/v1/status").status()).isEqualTo(401);
     }
 }

@@ -8,6 +8,8 @@ public enum Access {
     NEARBY,
     /** Everyone who is known, even while a password must be changed. */
     OWN,
+    /** Administrators, viewers, and nodes of this cluster that show their certificate. */
+    MEMBER,
     /** Administrators and viewers. */
     VIEWER,
     /** Administrators. */

@@ -118,7 +118,9 @@ public final class Door implements Function<Request, Response> {
 
     private Optional<Caller> admitted(Request request, Access access) {
         boolean near = access == Access.NEARBY && request.peer().address().isLoopbackAddress();
-        if (access == Access.PUBLIC || near) {
+        boolean member =
+                access == Access.MEMBER && Forwarded.node(request, reader.local()).isPresent();
+        if (access == Access.PUBLIC || near || member) {
             return Optional.empty();
         }
         Caller caller = known(request).orElseThrow(Door::unknown);

@@ -3,6 +3,7 @@ package dev.covey.master.api.live;
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.shape.Live;
+import dev.covey.master.api.shape.QuorumState;
 import dev.covey.master.api.shape.Shapes;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.Key;
@@ -42,10 +43,13 @@ final class Stream {
     private Roles roles;
     private long sights;
 
-    /** What nodes show that stands in no row: who is active and who votes. */
-    private record Roles(Optional<String> leader, List<String> voters) {
+    /** What nodes show that stands in no row: who is active, who votes, whose vote is missing. */
+    private record Roles(Optional<String> leader, List<String> voters, List<String> silent) {
         static Roles of(QuorumView group) {
-            return new Roles(group.leader(), group.voters().stream().map(Member::node).toList());
+            return new Roles(
+                    group.leader(),
+                    group.voters().stream().map(Member::node).toList(),
+                    new QuorumState(group, true).silentVoters());
         }
     }
 
@@ -155,14 +159,19 @@ final class Stream {
 
     private void rolesChanged(long revision) throws IOException {
         Roles now = Roles.of(live.quorum().view());
-        if (now.equals(roles) || !wish.kinds().contains(Kind.NODE)) {
+        if (now.equals(roles)) {
             return;
         }
         roles = now;
         Resources resources = reader.local();
         Shapes shapes = new Shapes(resources, live);
+        var cluster = resources.ownCluster();
+        if (wish.kinds().contains(Kind.CLUSTER) && cluster.isPresent()) {
+            sse.send(name(Kind.CLUSTER, "put"), revision, shapes.of(cluster.get()));
+        }
         for (var node : resources.list(Type.NODE)) {
-            if (!node.spec().roles().equals(Set.of(Role.WORKER))) {
+            if (wish.kinds().contains(Kind.NODE)
+                    && !node.spec().roles().equals(Set.of(Role.WORKER))) {
                 sse.send(name(Kind.NODE, "put"), revision, shapes.of(node));
             }
         }

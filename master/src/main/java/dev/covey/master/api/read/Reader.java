@@ -54,19 +54,40 @@ public final class Reader {
         if (clock.since(failed.get()).compareTo(AFTER_FAILURE) < 0) {
             return Optional.empty();
         }
+        Optional<Resources> fresh = confirm(LONGEST_WAIT);
+        if (fresh.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            failed.set(clock.nanos());
+        }
+        return fresh;
+    }
+
+    /** Reads what a majority confirms within a time, or else what this master has. */
+    public Reading within(Duration wait) {
+        return store.leadership()
+                .standing()
+                .leader()
+                .flatMap(_ -> confirm(wait))
+                .map(fresh -> new Reading(fresh, OptionalLong.empty()))
+                .orElseGet(() -> stale(local()));
+    }
+
+    private Reading stale(Resources resources) {
+        return new Reading(resources, OptionalLong.of(clock.since(confirmed.get()).toSeconds()));
+    }
+
+    private Optional<Resources> confirm(Duration wait) {
         long begun = clock.nanos();
         try {
             View view =
                     store.confirmedView()
                             .toCompletableFuture()
-                            .get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+                            .get(wait.toMillis(), TimeUnit.MILLISECONDS);
             confirmed.accumulateAndGet(begun, Math::max);
             return Optional.of(new Resources(view, decoded));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } catch (ExecutionException | TimeoutException e) {
-            failed.set(clock.nanos());
             return Optional.empty();
         }
     }
@@ -88,7 +109,7 @@ public final class Reader {
                                     + " answers. Try again, or allow a stale one.",
                             AFTER_FAILURE));
         }
-        return new Reading(stale, OptionalLong.of(clock.since(confirmed.get()).toSeconds()));
+        return stale(stale);
     }
 
     private static void checkKnown(long revision, Resources resources) {

@@ -16,6 +16,11 @@ public record Reading(Resources resources, OptionalLong staleSeconds) {
 
     private static final String STALE = "Covey-Stale-Seconds";
 
+    /** Whether a majority has confirmed that this is up to date. */
+    public boolean confirmed() {
+        return staleSeconds.isEmpty();
+    }
+
     /** The answer, saying what it was made of. */
     public Response mark(Response response) {
         Response marked = response.with(REVISION, String.valueOf(resources.view().revision()));

@@ -60,7 +60,7 @@ public final class Desk {
 
     /** Shows one resource. */
     Response show(Reading reading, Resource<?, ?> resource) {
-        ObjectNode shape = new Shapes(reading.resources(), live).of(resource);
+        ObjectNode shape = new Shapes(reading, live).of(resource);
         return reading.mark(Response.json(shape)).with("ETag", etag(resource.revision()));
     }
 

@@ -44,7 +44,7 @@ public final class Lists {
         }
         Reading reading = desk.reading(call);
         Page page = Page.of(reading.resources().view(), kind, call.request().target());
-        Shapes shapes = new Shapes(reading.resources(), desk.live());
+        Shapes shapes = new Shapes(reading, desk.live());
         ObjectNode list = Json.object();
         ArrayNode items = list.putArray("items");
         for (String id : ordered(kind, page.ids(), reading.resources())) {

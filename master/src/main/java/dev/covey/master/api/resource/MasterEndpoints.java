@@ -9,6 +9,7 @@ import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.Live;
+import dev.covey.master.api.shape.QuorumState;
 import dev.covey.master.rows.Recovery;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.NodeSpec;
@@ -54,13 +55,27 @@ public final class MasterEndpoints {
 
     private Response list(Call call) {
         Reading reading = desk.reading(call);
+        QuorumState quorum = new QuorumState(desk.live().quorum().view(), reading.confirmed());
+        return reading.mark(Response.json(document(reading, quorum)));
+    }
+
+    /** Shows the members and the quorum. Without quorum a master can only count its own vote. */
+    ObjectNode document(Reading reading, QuorumState quorum) {
         Live live = desk.live();
-        QuorumView view = live.quorum().view();
+        QuorumView view = quorum.view();
+        long ownVote = view.member(view.self()).filter(Member::votes).stream().count();
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
-        view.members().forEach(member -> item(items.addObject(), member, view, reading));
-        answer.put("epoch", live.leadership().standing().epoch().map(Object::toString).orElse(""));
-        answer.put("leader", view.leader().orElse(""));
+        view.members().forEach(member -> item(items.addObject(), member, quorum, reading));
+        answer.put(
+                "epoch",
+                live.leadership()
+                        .standing()
+                        .epoch()
+                        .filter(_ -> quorum.ok())
+                        .map(Object::toString)
+                        .orElse(""));
+        answer.put("leader", quorum.leader().orElse(""));
         answer.put("term", view.term());
         answer.put("committed", view.committed());
         answer.put("changing", view.changing());
@@ -68,14 +83,14 @@ public final class MasterEndpoints {
         Tolerance tolerance = view.tolerance(node -> zone(node, reading));
         answer.putObject("quorum")
                 .put("voters", tolerance.votes().size())
-                .put("reached", tolerance.reached())
+                .put("reached", quorum.ok() ? tolerance.reached() : ownVote)
                 .put("needed", tolerance.needed())
-                .put("mayLose", tolerance.mayLose())
-                .put("ok", tolerance.quorate() && view.leader().isPresent())
+                .put("mayLose", quorum.ok() ? tolerance.mayLose() : 0)
+                .put("ok", quorum.ok())
                 .putPOJO("fatalZones", tolerance.fatalZones());
         answer.put("revision", reading.resources().view().revision());
         recovered(answer, reading);
-        return reading.mark(Response.json(answer));
+        return answer;
     }
 
     private static void recovered(ObjectNode answer, Reading reading) {
@@ -101,14 +116,14 @@ public final class MasterEndpoints {
         return node(node, reading).map(n -> n.spec().zone()).orElse("");
     }
 
-    private void item(ObjectNode item, Member member, QuorumView view, Reading reading) {
+    private void item(ObjectNode item, Member member, QuorumState quorum, Reading reading) {
         String id = member.node();
         item.put("node", id);
         item.put("name", node(id, reading).map(Resource::name).orElse(""));
         item.put("zone", zone(id, reading));
         boolean witness = node(id, reading).filter(n -> n.spec().witness()).isPresent();
         boolean observer = node(id, reading).filter(n -> n.spec().observer()).isPresent();
-        String state = witness ? witnessState(member, view) : state(member, view);
+        String state = witness ? witnessState(member, quorum) : state(member, quorum);
         item.put("state", observer && state.equals("learner") ? "observer" : state);
         item.put("voter", member.votes());
         item.put("witness", witness);
@@ -127,13 +142,17 @@ public final class MasterEndpoints {
     }
 
     /** It may lead for a moment, but is never active. */
-    private static String witnessState(Member member, QuorumView view) {
-        String state = state(member, view);
+    private static String witnessState(Member member, QuorumState quorum) {
+        String state = state(member, quorum);
         return state.equals("active") || state.equals("standby") ? "witness" : state;
     }
 
-    private static String state(Member member, QuorumView view) {
-        if (member.leads()) {
+    private static String state(Member member, QuorumState quorum) {
+        QuorumView view = quorum.view();
+        if (!quorum.ok() && !member.node().equals(view.self())) {
+            return "unknown";
+        }
+        if (quorum.ok() && member.leads()) {
             return "active";
         }
         if (!view.answers(member)) {

@@ -50,7 +50,7 @@ public final class OverviewEndpoints {
     private Response topology(Call call) {
         Reading reading = desk.reading(call);
         Resources resources = reading.resources();
-        Shapes shapes = new Shapes(resources, desk.live());
+        Shapes shapes = new Shapes(reading, desk.live());
         ObjectNode answer = Json.object();
         nodes(answer.putArray("masters"), shapes, resources, n -> n.spec().mayVote());
         nodes(answer.putArray("workers"), shapes, resources, n -> n.spec().worker());

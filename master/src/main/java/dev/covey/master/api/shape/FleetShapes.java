@@ -28,6 +28,7 @@ import dev.covey.runtime.quorum.Member;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,9 +37,11 @@ final class FleetShapes {
 
     private final Resources resources;
     private final Live live;
-    private @Nullable QuorumView quorum;
+    private final Supplier<QuorumState> source;
+    private @Nullable QuorumState quorum;
 
-    FleetShapes(Resources resources, Live live) {
+    FleetShapes(Resources resources, Live live, Supplier<QuorumState> source) {
+        this.source = source;
         this.resources = resources;
         this.live = live;
     }
@@ -77,16 +80,7 @@ final class FleetShapes {
                         acme ->
                                 AcmeShape.write(
                                         shape.putObject("acme"), acme, OrderRecord.of(resources)));
-        shape.set(
-                "status",
-                Json.tree(
-                        resource.status()
-                                .map(Status.class::cast)
-                                .orElse(
-                                        new ClusterStatus(
-                                                ClusterStatus.State.PROVISIONING,
-                                                "It has just been founded.",
-                                                List.of()))));
+        shape.set("status", Json.tree(status(resource)));
         List<Resource<NodeSpec, NodeStatus>> nodes = resources.list(Type.NODE);
         ObjectNode counts = shape.putObject("counts");
         counts.put("masters", nodes.stream().filter(n -> n.spec().master()).count());
@@ -95,6 +89,19 @@ final class FleetShapes {
         counts.put("routes", count(Kind.ROUTE));
         counts.put("users", count(Kind.USER));
         counts.put("online", live.telemetry().online().size());
+    }
+
+    private ClusterStatus status(Resource<?, ?> cluster) {
+        ClusterStatus stored =
+                cluster.status()
+                        .map(ClusterStatus.class::cast)
+                        .orElse(
+                                new ClusterStatus(
+                                        ClusterStatus.State.PROVISIONING,
+                                        "It has just been founded.",
+                                        List.of()));
+        return quorum().correct(
+                        stored, id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id));
     }
 
     private static void mail(ObjectNode shape, MailSettings mail) {
@@ -128,8 +135,8 @@ final class FleetShapes {
                                                 "It has not reported yet.",
                                                 "",
                                                 List.of()))));
-        QuorumView view = quorum();
-        shape.put("active", view.leader().filter(resource.id()::equals).isPresent());
+        QuorumView view = quorum().view();
+        shape.put("active", quorum().leader().filter(resource.id()::equals).isPresent());
         shape.put("voter", view.member(resource.id()).filter(Member::votes).isPresent());
         live.telemetry()
                 .latest(resource.id())
@@ -139,10 +146,10 @@ final class FleetShapes {
         shape.put("trafficBytes", UsageMark.of(resources.view(), resource.id()).bytes());
     }
 
-    private QuorumView quorum() {
-        QuorumView known = quorum;
+    private QuorumState quorum() {
+        QuorumState known = quorum;
         if (known == null) {
-            known = live.quorum().view();
+            known = source.get();
             quorum = known;
         }
         return known;

@@ -1,5 +1,6 @@
 package dev.covey.master.api.shape;
 
+import dev.covey.master.api.read.Reading;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.CloudSpec;
@@ -33,6 +34,7 @@ import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.resource.Resources;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,7 +47,20 @@ public final class Shapes {
 
     /** Shows what a view has, with what is live. */
     public Shapes(Resources resources, Live live) {
-        this.fleet = new FleetShapes(resources, live);
+        this(resources, live, () -> new QuorumState(live.quorum().view(), true));
+    }
+
+    /** Shows a reading; one that no majority has confirmed shows no active master. */
+    public Shapes(Reading reading, Live live) {
+        this(
+                reading.resources(),
+                live,
+                () -> new QuorumState(live.quorum().view(), reading.confirmed()));
+    }
+
+    /** Shows a view with a given state of the quorum. */
+    public Shapes(Resources resources, Live live, Supplier<QuorumState> quorum) {
+        this.fleet = new FleetShapes(resources, live, quorum);
         this.vpn = new VpnShapes(resources, live);
         this.instances = new InstanceShapes(resources);
     }

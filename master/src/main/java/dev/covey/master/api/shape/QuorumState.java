@@ -1,0 +1,51 @@
+package dev.covey.master.api.shape;
+
+import dev.covey.model.ClusterStatus;
+import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The one judgement of the quorum that all answers use. A stored status cannot say that the quorum
+ * is lost, because nobody can write it then.
+ *
+ * @param confirmed false if a majority was asked for this answer and did not confirm it
+ */
+public record QuorumState(QuorumView view, boolean confirmed) {
+
+    /** Whether a majority follows a leader. */
+    public boolean ok() {
+        return confirmed && view.leader().isPresent() && view.tolerance(_ -> "").quorate();
+    }
+
+    /** The leader's node id; empty without quorum, whatever this member still believes. */
+    public Optional<String> leader() {
+        return view.leader().filter(_ -> ok());
+    }
+
+    /** The node ids of the voters that the leader does not hear. */
+    public List<String> silentVoters() {
+        return view.voters().stream()
+                .filter(member -> !view.answers(member))
+                .map(Member::node)
+                .toList();
+    }
+
+    /** Corrects a stored status by what is known now; {@code names} maps node ids to names. */
+    ClusterStatus correct(ClusterStatus stored, UnaryOperator<String> names) {
+        if (!ok()) {
+            return new ClusterStatus(
+                    ClusterStatus.State.UNAVAILABLE,
+                    "This master has no quorum, so it can change nothing.",
+                    List.of());
+        }
+        if (stored.state() != ClusterStatus.State.ACTIVE || silentVoters().isEmpty()) {
+            return stored;
+        }
+        String why =
+                "The vote of '%s' is missing.".formatted(names.apply(silentVoters().getFirst()));
+        return new ClusterStatus(ClusterStatus.State.DEGRADED, why, stored.warnings());
+    }
+}

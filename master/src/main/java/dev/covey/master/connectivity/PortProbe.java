@@ -1,0 +1,66 @@
+package dev.covey.master.connectivity;
+
+import dev.covey.model.Endpoint;
+import dev.covey.model.json.Json;
+import dev.covey.model.json.Words;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The result of one attempt to open a TCP connection to a node.
+ *
+ * @param node the id of the node that was dialled
+ */
+public record PortProbe(String node, Endpoint address, Result result) {
+
+    /** How the attempt ended. */
+    public enum Result {
+        /** The port accepts connections. */
+        OPEN,
+        /** The machine answers, but nothing listens there or a firewall rejects the connection. */
+        REFUSED,
+        /** Nothing answers in time, or no route leads there. */
+        SILENT
+    }
+
+    /** Connects and closes at once; sends no data. Blocks for the time-out and a name lookup. */
+    static PortProbe run(String node, Endpoint address, Duration timeout) {
+        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
+            socket.connect(
+                    new InetSocketAddress(address.host(), address.port()),
+                    Math.toIntExact(Math.max(1, timeout.toMillis())));
+            return new PortProbe(node, address, Result.OPEN);
+        } catch (IOException e) {
+            return new PortProbe(
+                    node, address, e instanceof ConnectException ? Result.REFUSED : Result.SILENT);
+        }
+    }
+
+    /** Shows it as the API does. */
+    public ObjectNode toJson() {
+        return Json.object()
+                .put("node", node)
+                .put("host", address.host())
+                .put("port", address.port())
+                .put("result", Words.of(result));
+    }
+
+    /** Reads what {@link #toJson} wrote. */
+    public static PortProbe fromJson(JsonNode json) {
+        Result result =
+                Stream.of(Result.values())
+                        .filter(each -> Words.of(each).equals(json.path("result").asString("")))
+                        .findFirst()
+                        .orElse(Result.SILENT);
+        return new PortProbe(
+                json.path("node").asString(""),
+                new Endpoint(json.path("host").asString(""), json.path("port").asInt(0)),
+                result);
+    }
+}
