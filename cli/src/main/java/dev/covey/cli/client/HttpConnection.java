@@ -38,7 +38,12 @@ final class HttpConnection implements AutoCloseable {
 
     /** Connects; a failure here means that no request was sent. */
     HttpConnection(Target target) throws IOException {
-        socket = dial(target);
+        this(dial(target));
+    }
+
+    /** Takes over a connected socket. */
+    HttpConnection(Socket socket) throws IOException {
+        this.socket = socket;
         http.bind(socket);
     }
 

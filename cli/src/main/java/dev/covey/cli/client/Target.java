@@ -71,7 +71,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
                     asked.token() != null ? asked.token() : known.map(Target::token).orElse("");
             return new Target(server, token, known.or(() -> local).flatMap(Target::caFile));
         }
-        Target found = local.or(() -> context).orElseThrow(Target::nowhere);
+        Target found = local.or(() -> context).orElseThrow(() -> nowhere(asked.dataDirectory()));
         return asked.token() == null
                 ? found
                 : new Target(found.server, asked.token(), found.caFile, found.socket);
@@ -94,7 +94,8 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
         return url;
     }
 
-    private static Optional<Target> local(Path dataDirectory) {
+    /** The master that runs from a data directory, if this user may read its token. */
+    public static Optional<Target> local(Path dataDirectory) {
         Path file = dataDirectory.resolve("run").resolve("local.json");
         try {
             Target saved = read(Json.readTree(Files.readAllBytes(file)));
@@ -116,7 +117,14 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
                 Optional.of(ca).filter(Predicate.not(String::isEmpty)).map(Path::of));
     }
 
-    private static Refusal nowhere() {
+    private static Refusal nowhere(Path dataDirectory) {
+        if (Files.exists(dataDirectory.resolve("node.json"))) {
+            return new Refusal(
+                    ExitCode.UNAVAILABLE,
+                    "Expected a master to talk to, but this node is no master or does not run."
+                            + " Run the command on a master, or use 'covey login'. 'covey status'"
+                            + " and 'covey doctor' work here.");
+        }
         return new Refusal(
                 ExitCode.UNAVAILABLE,
                 "Expected a master to talk to, but none runs from this data directory and no"

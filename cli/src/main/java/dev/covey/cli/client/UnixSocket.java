@@ -19,7 +19,7 @@ import java.nio.file.Path;
  * these sockets only as channels, which have no time-outs (JEP 380). Supports the streams and
  * {@link #close} only; for one thread.
  */
-final class UnixSocket extends Socket {
+public final class UnixSocket extends Socket {
 
     private final SocketChannel channel;
     private final int timeoutMillis;
@@ -31,7 +31,7 @@ final class UnixSocket extends Socket {
     }
 
     /** Connects or fails at once. Each later read and write waits at most for the time-out. */
-    static UnixSocket open(Path path, int timeoutMillis) throws IOException {
+    public static UnixSocket open(Path path, int timeoutMillis) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.configureBlocking(false);

@@ -5,7 +5,9 @@ import dev.covey.cli.client.Contexts;
 import dev.covey.cli.client.Target;
 import dev.covey.cli.output.Format;
 import dev.covey.cli.output.Output;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -64,6 +66,20 @@ public final class Connection {
             client = new Client(Target.find(asked, Contexts.ofUser())).about(cluster);
         }
         return client;
+    }
+
+    /** The node on this machine, unless options or a login choose whom to ask. */
+    Optional<StatusReport.Source> statusSource() {
+        boolean local =
+                server == null
+                        && token == null
+                        && cluster == null
+                        && Files.isReadable(dataDirectory.resolve("node.json"))
+                        && (Target.local(dataDirectory).isPresent()
+                                || Contexts.ofUser().current().isEmpty());
+        return local && spec != null && spec.root().userObject() instanceof Root root
+                ? root.statusSource()
+                : Optional.empty();
     }
 
     /** Where answers go. */

@@ -7,11 +7,13 @@ import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,11 +31,11 @@ public final class NodeCommands {
     }
 
     @Command(name = "list", description = "Lists nodes.")
-    void list(@Mixin Connection connection) {
-        print(connection);
+    void list(@Mixin Connection connection, @Mixin StatusOptions options) {
+        print(connection, options);
     }
 
-    static void print(Connection connection) {
+    static void print(Connection connection, StatusOptions options) {
         Table table =
                 new Table(
                         Column.at("NAME", "/name"),
@@ -46,16 +48,25 @@ public final class NodeCommands {
                         Column.at("ONLINE", "/live/online"),
                         Column.bytes("TRAFFIC", "/trafficBytes"),
                         Column.at("WARNINGS", "/status/warnings"));
-        connection
-                .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no nodes.");
+        Optional<StatusReport> report = options.examine(connection);
+        JsonNode nodes =
+                report.map(found -> found.withProblems(found.nodes()))
+                        .orElseGet(() -> connection.client().list(Api.of(ALL)));
+        connection.output().list(nodes, table, "There are no nodes.");
+        report.ifPresent(found -> found.finish(connection.output()));
     }
 
-    private static String state(tools.jackson.databind.JsonNode node) {
+    private static String state(JsonNode node) {
         String state = Cells.text(node.at("/status/state"));
+        if (node.at("/status/lastKnown").isString()) {
+            state += " (was " + Cells.text(node.at("/status/lastKnown")) + ")";
+        }
         String availability = Cells.text(node.path("availability"));
         String active = node.path("active").asBoolean(false) ? ", active master" : "";
-        return (availability.equals("active") ? state : state + ", " + availability) + active;
+        return (availability.isEmpty() || availability.equals("active")
+                        ? state
+                        : state + ", " + availability)
+                + active;
     }
 
     @Command(name = "show", description = "Shows one node.")

@@ -5,7 +5,6 @@ import static dev.covey.cli.command.QuorumCommands.fact;
 import dev.covey.cli.client.EventStream;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.Refusal;
-import dev.covey.cli.client.Reply;
 import dev.covey.cli.output.Cells;
 import dev.covey.cli.output.Column;
 import dev.covey.cli.output.Output;
@@ -13,6 +12,7 @@ import dev.covey.cli.output.Table;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -23,46 +23,57 @@ final class Overview {
 
     private Overview() {}
 
-    static void status(Connection connection) {
-        Reply cluster = connection.client().get(Api.cluster());
-        JsonNode masters = connection.client().get(Api.of("masters")).json();
+    static void status(Connection connection, StatusOptions options) {
+        StatusReport report = options.examine(connection).orElseGet(() -> ask(connection));
         Output output = connection.output();
         if (output.machine()) {
             ObjectNode both = Json.object();
-            both.set("cluster", cluster.json());
-            both.set("masters", masters);
-            output.document(both);
-            return;
+            both.set("cluster", report.cluster());
+            both.set("masters", report.masters());
+            output.document(report.withProblems(both));
+        } else {
+            output.lines(facts(report.cluster(), report.masters()));
+            report.cluster()
+                    .at("/status/warnings")
+                    .forEach(w -> output.note("Warning: " + Cells.text(w)));
         }
-        JsonNode c = cluster.json();
-        output.lines(
-                List.of(
-                        fact("Cluster", Cells.text(c.path("name")) + "  " + text(c, "/id")),
-                        fact("State", state(c)),
-                        fact("Epoch", text(masters, "/epoch")),
-                        fact("Active master", QuorumCommands.leader(masters)),
-                        fact("Quorum", QuorumCommands.line(masters)),
-                        fact("Survives", QuorumCommands.survives(masters.path("quorum"))),
-                        fact(
-                                "Nodes",
-                                count(c, "masters")
-                                        + " masters, "
-                                        + witnesses(masters)
-                                        + count(c, "workers")
-                                        + " workers"),
-                        fact(
-                                "VPN",
-                                count(c, "inbounds")
-                                        + " inbounds, "
-                                        + count(c, "routes")
-                                        + " routes, "
-                                        + count(c, "users")
-                                        + " users, "
-                                        + count(c, "online")
-                                        + " online")));
-        c.at("/status/warnings").forEach(w -> output.note("Warning: " + Cells.text(w)));
-        QuorumCommands.stale(output, cluster);
-        QuorumCommands.advise(output, masters);
+        report.finish(output);
+    }
+
+    private static StatusReport ask(Connection connection) {
+        return QuorumCommands.ask(connection, connection.client().get(Api.cluster()).json());
+    }
+
+    private static List<String> facts(JsonNode c, JsonNode masters) {
+        List<String> lines = new ArrayList<>();
+        lines.add(fact("Cluster", text(c, "/name") + "  " + text(c, "/id")));
+        lines.add(fact("State", state(c)));
+        if (!text(masters, "/epoch").isEmpty()) {
+            lines.add(fact("Epoch", text(masters, "/epoch")));
+        }
+        lines.add(fact("Active master", QuorumCommands.leader(masters)));
+        lines.add(fact("Quorum", QuorumCommands.line(masters)));
+        if (c.has("counts")) {
+            lines.add(fact("Survives", QuorumCommands.survives(masters.path("quorum"))));
+            lines.add(
+                    fact(
+                            "Nodes",
+                            "%s masters, %s%s workers"
+                                    .formatted(
+                                            count(c, "masters"),
+                                            witnesses(masters),
+                                            count(c, "workers"))));
+            lines.add(
+                    fact(
+                            "VPN",
+                            "%s inbounds, %s routes, %s users, %s online"
+                                    .formatted(
+                                            count(c, "inbounds"),
+                                            count(c, "routes"),
+                                            count(c, "users"),
+                                            count(c, "online"))));
+        }
+        return lines;
     }
 
     private static String text(JsonNode node, String pointer) {
@@ -88,7 +99,7 @@ final class Overview {
         return Cells.text(cluster.path("counts").path(what));
     }
 
-    static void masters(Connection connection) {
+    static void masters(Connection connection, StatusOptions options) {
         Table table =
                 new Table(
                         Column.at("NAME", "/name"),
@@ -97,12 +108,11 @@ final class Overview {
                         Column.at("ZONE", "/zone"),
                         Column.at("LAG", "/lagEntries"),
                         Column.at("LAST CONTACT MS", "/lastContactMillis"));
+        StatusReport report = QuorumCommands.report(connection, options);
         connection
                 .output()
-                .list(
-                        connection.client().get(Api.of("masters")).json(),
-                        table,
-                        "There are no masters.");
+                .list(report.withProblems(report.masters()), table, "There are no masters.");
+        report.finish(connection.output());
     }
 
     static void top(Connection connection) {

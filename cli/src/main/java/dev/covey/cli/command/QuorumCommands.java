@@ -5,6 +5,7 @@ import dev.covey.cli.output.Cells;
 import dev.covey.cli.output.Column;
 import dev.covey.cli.output.Output;
 import dev.covey.cli.output.Table;
+import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -30,20 +31,43 @@ public final class QuorumCommands {
     @Command(
             name = "show",
             description = "Whether there is a quorum, who votes, and what may be lost.")
-    void show(@Mixin Connection connection) {
-        Reply reply = connection.client().get(Api.of("masters"));
-        JsonNode masters = reply.json();
+    void show(@Mixin Connection connection, @Mixin StatusOptions options) {
+        StatusReport report = report(connection, options);
+        JsonNode masters = report.masters();
         Output output = connection.output();
         if (output.machine()) {
-            output.document(masters);
-            return;
+            output.document(report.withProblems(masters));
+        } else {
+            List<String> lines =
+                    new ArrayList<>(
+                            report.answered()
+                                    ? facts(masters)
+                                    : List.of(fact("Quorum", line(masters))));
+            lines.add("");
+            lines.addAll(MEMBERS.lines(masters.path("items")));
+            output.lines(lines);
         }
-        List<String> lines = new ArrayList<>(facts(masters));
-        lines.add("");
-        lines.addAll(MEMBERS.lines(masters.path("items")));
-        output.lines(lines);
-        stale(output, reply);
-        advise(output, masters);
+        report.finish(output);
+    }
+
+    /** A report that has at least the masters. */
+    static StatusReport report(Connection connection, StatusOptions options) {
+        return options.examine(connection).orElseGet(() -> ask(connection, Json.object()));
+    }
+
+    /** Asks the one master that was chosen; it cannot tell why a quorum is missing. */
+    static StatusReport ask(Connection connection, JsonNode cluster) {
+        Reply reply = connection.client().get(Api.of("masters"));
+        JsonNode masters = reply.json();
+        List<String> problems = new ArrayList<>();
+        reply.staleSeconds().ifPresent(s -> problems.add("This answer may be " + s + " s old."));
+        if (!masters.at("/quorum/ok").asBoolean(false)) {
+            problems.add(
+                    "This master has no quorum; users are still served. 'covey doctor' on any node"
+                            + " names the cause. Only if most masters are lost for good:"
+                            + " 'covey quorum recover' on one that is left.");
+        }
+        return new StatusReport(cluster, masters, Json.object(), problems, true);
     }
 
     private static List<String> facts(JsonNode masters) {
@@ -87,9 +111,12 @@ public final class QuorumCommands {
     /** Whether a majority is there, with its numbers; who is there only a leader knows. */
     static String line(JsonNode masters) {
         JsonNode quorum = masters.path("quorum");
+        if (quorum.has("summary")) {
+            return Cells.text(quorum.path("summary"));
+        }
         String led =
                 Cells.text(masters.path("leader")).isEmpty()
-                        ? "no master leads; %s have votes, %s needed"
+                        ? "this master knows no leader; %s have votes, %s needed"
                                 .formatted(
                                         Cells.text(quorum.path("voters")),
                                         Cells.text(quorum.path("needed")))
@@ -104,7 +131,7 @@ public final class QuorumCommands {
     /** What more may be lost before there is no majority. */
     static String survives(JsonNode quorum) {
         if (!quorum.path("ok").asBoolean(false)) {
-            return "nothing is written until a majority agrees on a leader";
+            return "nothing is written here until a majority agrees on a leader";
         }
         int mayLose = quorum.path("mayLose").asInt(0);
         if (mayLose == 0) {
@@ -125,29 +152,13 @@ public final class QuorumCommands {
                 return Cells.text(master.path("name"));
             }
         }
-        return "none";
-    }
-
-    /** Says what to do where nothing can be written. */
-    static void advise(Output output, JsonNode masters) {
-        if (!masters.path("quorum").path("ok").asBoolean(false)) {
-            output.note(
-                    "Users are served on. Start the other masters: with %s of %s it goes on by itself."
-                                    .formatted(
-                                            Cells.text(masters.path("quorum").path("needed")),
-                                            Cells.text(masters.path("quorum").path("voters")))
-                            + " Only if they are lost for good: 'covey quorum recover' on one that"
-                            + " is left shows what can be done.");
-        }
-    }
-
-    /** Says how old an answer may be that no majority has confirmed. */
-    static void stale(Output output, Reply reply) {
-        reply.staleSeconds()
-                .ifPresent(s -> output.note("No quorum: this answer may be " + s + " s old."));
+        return masters.at("/quorum/certain").asBoolean(false) ? "none" : "unknown";
     }
 
     private static String role(JsonNode member) {
+        if (!member.has("voter")) {
+            return "";
+        }
         String seat = member.path("voter").asBoolean(false) ? "voter" : "learner";
         if (member.path("observer").asBoolean(false)) {
             return "observer";

@@ -1,6 +1,7 @@
 package dev.covey.cli.command;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -16,19 +17,30 @@ import picocli.CommandLine.Option;
         subcommands = HelpCommand.class)
 public final class Root {
 
+    private Optional<StatusReport.Source> statusSource = Optional.empty();
+
+    /** Lets the status commands use the node on this machine; otherwise they only call the API. */
+    public void statusFrom(StatusReport.Source source) {
+        statusSource = Optional.of(source);
+    }
+
+    Optional<StatusReport.Source> statusSource() {
+        return statusSource;
+    }
+
     @Command(name = "status", description = "How the cluster is, and what to do if it is not well.")
-    void status(@Mixin Connection connection) {
-        Overview.status(connection);
+    void status(@Mixin Connection connection, @Mixin StatusOptions options) {
+        Overview.status(connection, options);
     }
 
     @Command(name = "nodes", description = "Lists nodes with their load.")
-    void nodes(@Mixin Connection connection) {
-        NodeCommands.print(connection);
+    void nodes(@Mixin Connection connection, @Mixin StatusOptions options) {
+        NodeCommands.print(connection, options);
     }
 
     @Command(name = "masters", description = "Lists masters: who is active, who votes, who lags.")
-    void masters(@Mixin Connection connection) {
-        Overview.masters(connection);
+    void masters(@Mixin Connection connection, @Mixin StatusOptions options) {
+        Overview.masters(connection, options);
     }
 
     @Command(

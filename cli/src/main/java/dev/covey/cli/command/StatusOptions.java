@@ -1,0 +1,29 @@
+package dev.covey.cli.command;
+
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of the commands that work on every node, with or without quorum. */
+public final class StatusOptions {
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "${sys:covey.statusTimeout:-1s}",
+            description = "How long a node waits for each master (default: 1s; at most 1m).")
+    String timeout = "1s";
+
+    /** How long to wait for each master; between a second and a minute. */
+    public Duration timeout() {
+        return Duration.ofSeconds(Math.clamp(Api.span(timeout).toSeconds(), 1, 60));
+    }
+
+    /** Examines the cluster from this machine's node; empty if the command is about another. */
+    Optional<StatusReport> examine(Connection connection) {
+        Duration wait = timeout();
+        return connection
+                .statusSource()
+                .map(source -> source.examine(connection.dataDirectory(), wait));
+    }
+}

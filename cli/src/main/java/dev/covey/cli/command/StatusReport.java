@@ -1,0 +1,52 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.Refusal;
+import dev.covey.cli.output.Cells;
+import dev.covey.cli.output.Output;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What the status commands print. The first three parts have the shapes of the API.
+ *
+ * @param problems a sentence with cause and remedy for each thing that is wrong
+ * @param answered false if no master answered, so that the parts hold only what a node's disk knows
+ */
+public record StatusReport(
+        JsonNode cluster,
+        JsonNode masters,
+        JsonNode nodes,
+        List<String> problems,
+        boolean answered) {
+
+    /** Examines the cluster from a node on this machine. The program supplies it. */
+    @FunctionalInterface
+    public interface Source {
+        /** Blocks for little more than the time-out, which applies to each master. */
+        StatusReport examine(Path dataDirectory, Duration timeout);
+    }
+
+    /** Adds the problems, if there are any, to a document for programs. */
+    JsonNode withProblems(JsonNode document) {
+        if (!problems.isEmpty() && document instanceof ObjectNode object) {
+            problems.forEach(object.putArray("problems")::add);
+        }
+        return document;
+    }
+
+    /** Prints the problems for a person, and ends with exit code 6 if no master answered. */
+    void finish(Output output) {
+        if (!output.machine()) {
+            problems.forEach(problem -> output.note("Problem: " + Cells.safe(problem)));
+        }
+        if (!answered) {
+            throw new Refusal(
+                    ExitCode.UNAVAILABLE,
+                    "No master answered; this is only what this machine knows.");
+        }
+    }
+}
