@@ -1,5 +1,7 @@
 package dev.covey.agent.report;
 
+import dev.covey.model.HostAlert;
+import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.StatusReport;
@@ -17,6 +19,7 @@ public final class Report {
 
     private final NavigableMap<String, ItemStatus> items = new TreeMap<>();
     private final Map<String, List<String>> warnings = new TreeMap<>();
+    private List<HostAlert> alerts = List.of();
     private @Nullable Capacity capacity;
     private long seq;
     private long seen;
@@ -66,11 +69,26 @@ public final class Report {
         listener.run();
     }
 
+    /** Replaces the alerts about this machine. */
+    public void alerts(List<HostAlert> now) {
+        synchronized (this) {
+            alerts = List.copyOf(now);
+            seq++;
+        }
+        listener.run();
+    }
+
     /** The report as it is. */
     public synchronized StatusReport whole() {
         StatusReport.Builder report =
                 StatusReport.newBuilder().setSeq(seq).addAllItems(items.values());
         warnings.values().forEach(report::addAllWarnings);
+        alerts.forEach(
+                alert ->
+                        report.addAlerts(
+                                Alert.newBuilder()
+                                        .setKind(alert.cause().code())
+                                        .setText(alert.text())));
         if (capacity != null) {
             report.setCapacity(capacity);
         }

@@ -25,6 +25,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class Session implements Loop.Step {
 
+    /** Tells a person how a copy of a node's disk becomes a node of its own. */
+    public static final String DUPLICATE_REMEDY =
+            "To make it a node of its own, stop it ('systemctl stop covey') and run 'covey join"
+                    + " STRING --leave-current --node-name NAME --service' with a string from"
+                    + " 'covey join-info'. If it replaces the other machine, stop that one and"
+                    + " restart this one.";
+
+    /** A copy rarely asks again, or it would take the node's place at each failover. */
+    private static final Duration DUPLICATE_RETRY = Duration.ofHours(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final int MOST_WAITING = 4_096;
     private static final Duration STEADY = Duration.ofSeconds(2);
@@ -40,6 +50,7 @@ public final class Session implements Loop.Step {
 
     private volatile Runnable wake = () -> {};
     private volatile Standing standing = new Standing(false, "", "no master dialled yet");
+    private volatile Optional<String> duplicate = Optional.empty();
     private long connection;
     private @Nullable Line line;
     private @Nullable Talk talk;
@@ -86,6 +97,11 @@ public final class Session implements Loop.Step {
         return standing;
     }
 
+    /** Why the cluster refuses this machine as a copy, if it does. Safe from any thread. */
+    public Optional<String> duplicate() {
+        return duplicate;
+    }
+
     @Override
     public Duration step(long now) {
         for (int left = waiting.get(); left > 0; left--) {
@@ -120,20 +136,27 @@ public final class Session implements Loop.Step {
         }
     }
 
-    private Duration go(Talk.Verdict verdict, long now) {
+    private Duration go(Verdict verdict, long now) {
         return switch (verdict) {
-            case Talk.Verdict.GoOn(Duration sleep) -> goOn(sleep, now);
-            case Talk.Verdict.End(String why) -> {
+            case Verdict.GoOn(Duration sleep) -> goOn(sleep, now);
+            case Verdict.End(String why) -> {
                 end(why, now);
                 yield Duration.ZERO;
             }
-            case Talk.Verdict.AskAnother(String why) -> {
+            case Verdict.AskAnother(String why) -> {
                 hangUp(why, now);
                 startRound(now);
                 avoided = "";
                 yield Duration.ZERO;
             }
-            case Talk.Verdict.Removed(String why) -> {
+            case Verdict.Duplicate(String why) -> {
+                hangUp(why, now);
+                startRound(now + DUPLICATE_RETRY.toNanos());
+                duplicate = Optional.of(why);
+                LOG.error("{} {}", why, DUPLICATE_REMEDY);
+                yield Duration.ZERO;
+            }
+            case Verdict.Removed(String why) -> {
                 end(why, now);
                 removed = true;
                 // Nobody will ever tell it whom to keep out: it must not serve after a restart.
@@ -149,6 +172,7 @@ public final class Session implements Loop.Step {
         Talk current = talk;
         if (current != null && current.isLive() && !standing.live()) {
             liveSince = now;
+            duplicate = Optional.empty();
             standing = new Standing(true, standing.master(), "");
             LOG.info("master {} takes this node", standing.master());
         }

@@ -11,6 +11,7 @@ import dev.covey.model.Epoch;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.client.Line;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.Assignments;
@@ -74,25 +75,16 @@ public final class Talk {
      *
      * @param version of this program
      * @param bootId random for each start of the agent
+     * @param addresses the IP addresses that the machine has now
      * @param metrics the latest live figures
      */
     public record Self(
-            String version, String bootId, Supplier<Metrics> metrics, Clock clock, Ids ids) {}
-
-    /** What comes of a message or a step. */
-    sealed interface Verdict {
-        /** The session lives; step it again after this time at the latest. */
-        record GoOn(Duration sleep) implements Verdict {}
-
-        /** It is over; try the next way to a master. */
-        record End(String why) implements Verdict {}
-
-        /** It is over; the list of masters has changed: ask its active one. */
-        record AskAnother(String why) implements Verdict {}
-
-        /** It is over for ever. */
-        record Removed(String why) implements Verdict {}
-    }
+            String version,
+            String bootId,
+            Supplier<List<String>> addresses,
+            Supplier<Metrics> metrics,
+            Clock clock,
+            Ids ids) {}
 
     private static final Verdict AT_ONCE = new Verdict.GoOn(Duration.ZERO);
 
@@ -140,6 +132,7 @@ public final class Talk {
                 .setAppliedHash(parts.desired().hash().bytes())
                 .setClockMillis(wallMillis())
                 .setBootId(parts.self().bootId())
+                .addAllAddresses(parts.self().addresses().get())
                 .build();
     }
 
@@ -223,6 +216,9 @@ public final class Talk {
     private Verdict refused(Refused refused) {
         if (refused.getForEver()) {
             return new Verdict.Removed(refused.getMessage());
+        }
+        if (refused.getCode().equals(RefusalCodes.DUPLICATE_NODE)) {
+            return new Verdict.Duplicate(refused.getMessage());
         }
         boolean news = book.learn(refused.getMasters());
         String why = refused.getCode() + ": " + refused.getMessage();

@@ -2,6 +2,8 @@ package dev.covey.agent.session;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.Endpoint;
+import dev.covey.runtime.ids.SeededIds;
+import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.client.Dialer;
 import dev.covey.wire.client.Line;
@@ -11,6 +13,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
+import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Refused;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
@@ -124,5 +127,11 @@ final class FakeMasters implements Dialer {
 
     static Masters forged(long revision, String... ids) {
         return list(revision, ids).toBuilder().setSignature(ByteString.EMPTY).build();
+    }
+
+    /** The agent that talks to them. */
+    static Talk.Self agent(FakeClock clock) {
+        return new Talk.Self(
+                "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIds(7));
     }
 }

@@ -9,16 +9,16 @@ import dev.covey.agent.leash.Permits;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.time.ClusterTime;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
+import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromAgent.MessageCase;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.Held;
-import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.Refused;
 import dev.covey.wire.v1.Renewed;
 import dev.covey.wire.v1.Trust;
 import dev.covey.wire.v1.Welcome;
@@ -42,9 +42,7 @@ final class OfficeTest {
     private Session session() {
         Path file = directory.resolve("masters.json");
         SecretFile.write(file, MastersList.text(FakeMasters.list(1, "m1")));
-        Talk.Self self =
-                new Talk.Self(
-                        "1.2.3", "boot", Metrics::getDefaultInstance, clock, new SeededIds(7));
+        Talk.Self self = FakeMasters.agent(clock);
         Talk.Parts parts =
                 new Talk.Parts(
                         self,
@@ -140,5 +138,17 @@ final class OfficeTest {
         masters.script("m1", (caller, _) -> caller.say(toBeAMaster()));
         pass(session(), Duration.ofSeconds(1));
         assertThat(offices).isEmpty();
+    }
+
+    @Test
+    void aRefusedCopyKeepsTheReasonAndStaysAway() {
+        Refused.Builder refused =
+                Refused.newBuilder().setCode(RefusalCodes.DUPLICATE_NODE).setMessage("A copy.");
+        masters.script(
+                "m1", (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused)));
+        Session session = session();
+        pass(session, Duration.ofMinutes(10));
+        assertThat(session.duplicate()).contains("A copy.");
+        assertThat(masters.dialled).hasSize(1);
     }
 }

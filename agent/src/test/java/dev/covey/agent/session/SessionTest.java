@@ -10,7 +10,6 @@ import dev.covey.agent.leash.Permits;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.time.ClusterTime;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.SetHash;
@@ -22,7 +21,6 @@ import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.Masters;
-import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Refused;
 import dev.covey.wire.v1.Renewed;
 import dev.covey.wire.v1.ReportSeen;
@@ -309,9 +307,7 @@ final class SessionTest {
 
     private Session fresh() {
         MasterBook book = new MasterBook(file(), certificates, Optional.empty());
-        Talk.Self self =
-                new Talk.Self(
-                        "1.2.3", "boot", Metrics::getDefaultInstance, clock, new SeededIds(7));
+        Talk.Self self = FakeMasters.agent(clock);
         Talk.Parts parts =
                 new Talk.Parts(
                         self,

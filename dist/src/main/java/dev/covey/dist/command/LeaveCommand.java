@@ -8,6 +8,7 @@ import dev.covey.dist.contact.Leaving;
 import dev.covey.dist.contact.Parted;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.Home;
 import dev.covey.dist.service.Background;
 import dev.covey.model.Problem;
@@ -53,6 +54,7 @@ final class LeaveCommand implements Runnable {
                             .formatted(node.name(), node.clusterName()));
         }
         needNoOthers(directory);
+        needNoCopy(directory);
         Clock clock = Clock.system();
         // Who was left outside has been let go already, and is not even listened to.
         boolean outside =
@@ -71,6 +73,19 @@ final class LeaveCommand implements Runnable {
             connection.output().note("Its data is kept in " + directory.moveAside() + ".");
         } else {
             directory.erase();
+        }
+    }
+
+    /** A copy has the key of the original, so its request would remove the original. */
+    private static void needNoCopy(DataDirectory directory) {
+        String why =
+                NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(10))
+                        .map(NodeHealth::duplicate)
+                        .orElse("");
+        if (!why.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.CONFLICT,
+                    why + " Leaving would remove the original. Run 'covey uninstall' here.");
         }
     }
 

@@ -5,8 +5,10 @@ import dev.covey.agent.balancer.haproxy.Haproxy;
 import dev.covey.agent.desired.Desired;
 import dev.covey.agent.desired.DesiredLog;
 import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.health.HostMonitor;
 import dev.covey.agent.host.BootClock;
 import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.LocalAddresses;
 import dev.covey.agent.host.Vitals;
 import dev.covey.agent.host.VitalsReader;
 import dev.covey.agent.instance.Attendant;
@@ -33,6 +35,8 @@ import dev.covey.agent.session.Talk;
 import dev.covey.agent.time.ClusterTime;
 import dev.covey.agent.worker.Worker;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.health.HealthServer;
+import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.Version;
 import dev.covey.model.Ports;
 import dev.covey.model.Problem;
@@ -110,6 +114,7 @@ final class AgentPart implements AutoCloseable {
         MasterBook book =
                 new MasterBook(around.directory().masters(), certificates, Optional.of(own()));
         session = new Session(links, book, parts, why -> end.accept(removed(why)));
+        monitor(report);
         Worker worker = new Worker(desired, log, driver, time, report);
         // Closed from the last to the first: when nothing else calls the driver any more, it is
         // read for the last time, so that a planned stop loses nothing; then its core ends.
@@ -133,6 +138,19 @@ final class AgentPart implements AutoCloseable {
         others.forEach(Loop::start);
         loop("disks", disks).start();
         talking.start();
+    }
+
+    private void monitor(Report report) throws IOException {
+        HostMonitor host =
+                closing.add(new HostMonitor(around.directory().agent(), report, around.clock()));
+        closing.add(
+                new HealthServer(
+                        around.directory().healthSocket(), () -> health(host), around.tasks()));
+    }
+
+    private NodeHealth health(HostMonitor host) {
+        return new NodeHealth(
+                master(), session.standing().why(), session.duplicate().orElse(""), host.alerts());
     }
 
     /** Somebody waits for what it does next. */
@@ -161,6 +179,7 @@ final class AgentPart implements AutoCloseable {
         return new Talk.Self(
                 Version.text(),
                 around.ids().id(),
+                LocalAddresses::list,
                 () ->
                         live.metrics().toBuilder()
                                 .addAllLinks(links.sights())
@@ -257,7 +276,7 @@ final class AgentPart implements AutoCloseable {
      * is ready without.
      */
     boolean ready() {
-        return session.standing().live() || driver.read().isPresent();
+        return session.standing().live() || (serves() && session.duplicate().isEmpty());
     }
 
     /** Why it is not ready. */

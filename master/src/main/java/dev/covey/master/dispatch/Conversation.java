@@ -51,6 +51,8 @@ final class Conversation {
 
     private final Room room;
     private final Renewals renewals;
+    private final DuplicateDetector duplicates;
+    private final AlertEvents alerts;
     private final Counting counting;
     private final Supplier<Masters> masters;
     private final Consumer<Session> welcomed;
@@ -69,6 +71,8 @@ final class Conversation {
         this.welcomed = welcomed;
         this.room = room;
         this.renewals = new Renewals(room, mailbox);
+        this.duplicates = new DuplicateDetector(room);
+        this.alerts = new AlertEvents(room);
         this.counting = counting;
         this.masters = masters;
     }
@@ -120,7 +124,7 @@ final class Conversation {
                             + ", you have seen a higher.",
                     false,
                     null);
-        } else {
+        } else if (duplicates.admit(session, register, node.get())) {
             open(session, register);
         }
     }
@@ -144,16 +148,20 @@ final class Conversation {
     }
 
     private void open(Session session, Register register) {
-        session.bootId = register.getBootId();
-        room.sessions().open(session).ifPresent(old -> replace(old, session));
+
+        room.sessions().open(session).ifPresent(Conversation::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
         welcomed.accept(session);
         feed(session, feed -> feed.start(register.getAppliedHash()));
         ObservedNode before = ObservedNode.of(room.ports().store().view(), session.node());
+        session.alerts = before.alerts();
         room.reports()
                 .write(
                         new ObservedNode(
-                                        register.getVersion(), before.warnings(), before.capacity())
+                                        register.getVersion(),
+                                        before.warnings(),
+                                        before.capacity(),
+                                        before.alerts())
                                 .put(session.node()));
         beat(session, register.getClockMillis());
     }
@@ -167,21 +175,8 @@ final class Conversation {
                         () -> begin.accept(room.sessions().touch(session)));
     }
 
-    private void replace(Session old, Session now) {
-        if (!old.bootId.equals(now.bootId) && fresh(old)) {
-            room.event(
-                    about(
-                            Severity.WARNING,
-                            "second_agent",
-                            now.node(),
-                            "A second agent speaks for this node while the first is still heard."
-                                    + " Was its data directory copied?"));
-        }
+    private static void replace(Session old) {
         old.refuse("replaced", "Another session of this node began.", false, null);
-    }
-
-    private boolean fresh(Session session) {
-        return room.now().getAsLong() - session.heard < BETWEEN_FULL_SETS.multipliedBy(2).toNanos();
     }
 
     /** What happened to a node. */
@@ -271,10 +266,15 @@ final class Conversation {
         if (report.getItemsCount() <= MOST_ITEMS_A_REPORT) {
             report.getItemsList().forEach(item -> noted(session, item));
         }
+        alerts.update(session, report);
         ObservedNode node = ObservedNode.of(room.ports().store().view(), session.node());
         room.reports()
                 .write(
-                        new ObservedNode(node.version(), report.getWarningsList(), capacity(report))
+                        new ObservedNode(
+                                        node.version(),
+                                        report.getWarningsList(),
+                                        capacity(report),
+                                        session.alerts)
                                 .put(session.node()));
         room.reports()
                 .then(

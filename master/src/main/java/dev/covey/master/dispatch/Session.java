@@ -1,6 +1,7 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
+import dev.covey.model.HostAlert;
 import dev.covey.wire.server.Caller;
 import dev.covey.wire.server.Line;
 import dev.covey.wire.v1.FromMaster;
@@ -11,10 +12,14 @@ import dev.covey.wire.v1.Trust;
 import dev.covey.wire.v1.UsageBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One agent's session. It is all or nothing: what goes wrong ends it. For one thread. */
 final class Session {
+    private static final int MOST_RIVALS = 64;
+
     /** How far it has come. */
     enum State {
         GREETING,
@@ -30,6 +35,15 @@ final class Session {
     String bootId = "";
     long heard;
     long asked = Long.MIN_VALUE;
+
+    /** Whether the agent's machine has one of the node's link addresses. */
+    boolean hasNodeAddress;
+
+    /** The alerts that the node reported last. */
+    List<HostAlert> alerts = List.of();
+
+    /** When other processes first registered as this node, by boot id. */
+    private final LinkedHashMap<String, Long> rivals = new LinkedHashMap<>();
 
     /** What the node was last told that it is to the masters. */
     @Nullable Office office;
@@ -47,6 +61,14 @@ final class Session {
         this.id = id;
         this.line = line;
         this.feed = new Feed(line.caller().node(), catalog, line, epoch);
+    }
+
+    /** Notes that another process registers as this node; returns when it first did. */
+    long contestedSince(String otherBootId, long now) {
+        if (rivals.size() > MOST_RIVALS) {
+            rivals.pollFirstEntry();
+        }
+        return rivals.computeIfAbsent(otherBootId, _ -> now);
     }
 
     Feed feed() {

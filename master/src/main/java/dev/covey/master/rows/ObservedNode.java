@@ -1,5 +1,6 @@
 package dev.covey.master.rows;
 
+import dev.covey.model.HostAlert;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Row;
@@ -13,8 +14,13 @@ import java.util.Optional;
  * @param version of Covey; empty until it first reported
  * @param warnings for people, at most 16
  * @param capacity what it can give to instances; empty until it has said
+ * @param alerts what it has measured on its machine, at most one for each cause
  */
-public record ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity) {
+public record ObservedNode(
+        String version,
+        List<String> warnings,
+        Optional<Capacity> capacity,
+        List<HostAlert> alerts) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
 
@@ -54,6 +60,12 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
     public ObservedNode {
         version = cut(version);
         warnings = warnings.stream().limit(MOST_WARNINGS).map(ObservedNode::cut).toList();
+        alerts = alerts == null ? List.of() : List.copyOf(alerts);
+    }
+
+    /** A report without alerts. */
+    public ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity) {
+        this(version, warnings, capacity, List.of());
     }
 
     /** A line of a stranger, cut to 300 characters without control characters. */

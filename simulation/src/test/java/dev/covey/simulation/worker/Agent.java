@@ -86,7 +86,12 @@ public final class Agent {
         Talk.Parts parts =
                 new Talk.Parts(
                         new Talk.Self(
-                                "0.1.0", body.ids().id(), live::metrics, body.clock(), body.ids()),
+                                "0.1.0",
+                                body.ids().id(),
+                                List::of,
+                                live::metrics,
+                                body.clock(),
+                                body.ids()),
                         desired,
                         report,
                         journal,

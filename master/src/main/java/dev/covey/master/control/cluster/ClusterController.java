@@ -3,11 +3,13 @@ package dev.covey.master.control.cluster;
 import dev.covey.master.acme.record.OrderRecord;
 import dev.covey.master.backup.record.SaveRecord;
 import dev.covey.master.rows.CertificateWarnings;
+import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.HostAlert;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -87,12 +89,29 @@ public final class ClusterController implements Controller {
         warnings.addAll(Warnings.of(SaveRecord.of(glance), situation.time()));
         warnings.addAll(Warnings.of(OrderRecord.of(glance)));
         warnings.addAll(CertificateWarnings.all(situation.glance()));
-        ClusterStatus now = judge(nodes, warnings);
+        ClusterStatus now =
+                fullDisk(nodes, situation.glance())
+                        .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
+                        .orElseGet(() -> judge(nodes, warnings));
         Draft draft = situation.draft();
         draft.status(cluster.key(), now);
         tell(situation, draft, cluster, now);
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return Plan.of(draft, "the cluster is " + Words.of(now.state()) + why);
+    }
+
+    /** Names a node that holds the database and has reported that it cannot write. */
+    private static Optional<String> fullDisk(
+            List<Resource<NodeSpec, NodeStatus>> nodes, View view) {
+        return nodes.stream()
+                .filter(node -> node.spec().mayVote() && !is(node, NodeStatus.State.LOST))
+                .filter(node -> hasFullDisk(ObservedNode.of(view, node.id())))
+                .findFirst()
+                .map(node -> "The disk of '%s' is full.".formatted(node.name()));
+    }
+
+    private static boolean hasFullDisk(ObservedNode node) {
+        return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
     }
 
     private static ClusterStatus judge(

@@ -4,6 +4,7 @@ import dev.covey.master.control.Liveness;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.HostAlert;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -130,6 +131,10 @@ public final class MembershipController implements Controller {
         Instant since = same ? before.get().since() : situation.time();
         ObservedNode observed = ObservedNode.of(situation.view(), node.id());
         List<String> warnings = new ArrayList<>(observed.warnings());
+        // A pause is over when it is reported, so it only makes an event.
+        observed.alerts().stream()
+                .filter(alert -> alert.cause() != HostAlert.Cause.MACHINE_PAUSED)
+                .forEach(alert -> warnings.add(alert.text()));
         clockWarning(node).ifPresent(warnings::add);
         return new NodeStatus(now, since, why(node.id(), now), observed.version(), warnings);
     }

@@ -1,0 +1,87 @@
+package dev.covey.agent.health;
+
+import dev.covey.agent.report.Report;
+import dev.covey.model.HostAlert;
+import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches this machine and puts its alerts into the agent's report. It uses two threads, so that a
+ * blocked disk does not look like a pause. Safe from any thread.
+ */
+public final class HostMonitor implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostMonitor.class);
+
+    /** The shortest pause that counts. A sync is slow from a quarter of it. Tests raise it. */
+    private static final Duration PAUSE =
+            Duration.ofMillis(Long.getLong("covey.pauseMillis", 1000));
+
+    private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
+    private final DiskMonitor disk;
+    private final Report report;
+    private final List<Loop> loops;
+    private volatile List<HostAlert> alerts = List.of();
+
+    /** Starts to watch; it keeps a file of one block in the directory. */
+    public HostMonitor(Path directory, Report report, Clock clock) {
+        this.report = report;
+        this.disk =
+                new DiskMonitor(
+                        () -> DiskSpace.of(directory),
+                        () -> sync(directory.resolve("sync-probe")),
+                        clock,
+                        PAUSE.dividedBy(4));
+        this.loops =
+                List.of(
+                        new Loop("pause-detector", this::step, clock),
+                        new Loop("disk-monitor", disk, clock));
+        publish();
+        loops.forEach(Loop::start);
+    }
+
+    private static void sync(Path file) throws IOException {
+        Files.write(
+                file,
+                new byte[4096],
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DSYNC);
+    }
+
+    private Duration step(long now) {
+        Duration sleep = pauses.step(now);
+        publish();
+        return sleep;
+    }
+
+    private void publish() {
+        List<HostAlert> before = alerts;
+        alerts = Stream.concat(pauses.alert().stream(), disk.alerts().stream()).toList();
+        if (!alerts.equals(before)) {
+            report.alerts(alerts);
+            alerts.stream()
+                    .filter(alert -> !before.contains(alert))
+                    .forEach(alert -> LOG.warn("{}", alert.text()));
+        }
+    }
+
+    /** Returns the current alerts. */
+    public List<HostAlert> alerts() {
+        return alerts;
+    }
+
+    @Override
+    public void close() {
+        loops.forEach(Loop::close);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.covey.master.dispatch;
+
+import dev.covey.master.rows.ObservedNode;
+import dev.covey.model.EventSpec;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.pki.x509.IpAddress;
+import dev.covey.wire.RefusalCodes;
+import dev.covey.wire.v1.Register;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Decides between two agent processes that speak for one node. The second one is a restart if the
+ * first falls silent, and a copy of the disk if the first goes on. A machine that has the node's
+ * address wins over one that has not; otherwise the first one wins. For one thread.
+ */
+final class DuplicateDetector {
+
+    /** An agent ends its session by itself after a shorter silence than this. */
+    private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final int MOST_ADDRESSES = 64;
+
+    private final Room room;
+    private final EventLimiter events;
+
+    DuplicateDetector(Room room) {
+        this.room = room;
+        this.events = new EventLimiter(room, 1);
+    }
+
+    /** Returns whether a new session may open; otherwise it refuses the session. */
+    boolean admit(Session session, Register register, Resource<NodeSpec, NodeStatus> node) {
+        List<String> addresses =
+                register.getAddressesList().stream().limit(MOST_ADDRESSES).toList();
+        session.bootId = register.getBootId();
+        session.hasNodeAddress =
+                node.spec().links().stream()
+                        .anyMatch(link -> addresses.contains(canonical(link.address())));
+        Session first = room.sessions().of(node.id()).filter(Session::isOpen).orElse(null);
+        if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {
+            return true;
+        }
+        long since = first.contestedSince(session.bootId, room.now().getAsLong());
+        if (first.heard - since > SILENCE_NANOS) {
+            refuseCopy(
+                    session,
+                    node,
+                    ObservedNode.cut(
+                            addresses.isEmpty()
+                                    ? session.caller().address()
+                                    : String.join(", ", addresses)));
+        } else {
+            session.refuse(
+                    "session_exists",
+                    "Another process of this node was heard a moment ago.",
+                    false,
+                    null);
+        }
+        return false;
+    }
+
+    private boolean yields(Session first, Session second) {
+        return first.hasNodeAddress == second.hasNodeAddress
+                ? room.now().getAsLong() - first.heard > SILENCE_NANOS
+                : second.hasNodeAddress;
+    }
+
+    private static String canonical(String host) {
+        return IpAddress.is(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
+    }
+
+    private void refuseCopy(Session copy, Resource<NodeSpec, NodeStatus> node, String address) {
+        String message =
+                "Node '%s' already runs on another machine; this one has a copy of its disk."
+                        .formatted(node.name());
+        copy.refuse(RefusalCodes.DUPLICATE_NODE, message, false, null);
+        String text =
+                "A copy of the disk of node '%s' runs on %s and is refused. 'covey doctor' there says how it becomes a node of its own."
+                        .formatted(node.name(), address);
+        events.write(
+                new EventSpec(
+                        EventSpec.Severity.WARNING,
+                        RefusalCodes.DUPLICATE_NODE,
+                        node.key().toString(),
+                        text));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.covey.model;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A problem that a node has measured on its own machine.
+ *
+ * @param text one sentence; it stays the same while the problem lasts
+ */
+public record HostAlert(Cause cause, String text) {
+
+    /** What was measured. */
+    public enum Cause {
+        MACHINE_PAUSED,
+        DISK_SLOW,
+        DISK_LOW,
+        DISK_FULL;
+
+        /** The stable word in events and on the wire, such as {@code disk_full}. */
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Reads an alert from its code; returns empty for a code that this version does not know. */
+    public static Optional<HostAlert> parse(String code, String text) {
+        return Stream.of(Cause.values())
+                .filter(cause -> cause.code().equals(code))
+                .findFirst()
+                .map(cause -> new HostAlert(cause, text));
+    }
+
+    /** Says what an administrator can do about it. */
+    public String remedy() {
+        return switch (cause) {
+            case MACHINE_PAUSED ->
+                    "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the"
+                            + " node.";
+            case DISK_SLOW ->
+                    "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";
+            case DISK_LOW, DISK_FULL ->
+                    "Free some space; 'du -xsh /var/* | sort -h' shows what is large.";
+        };
+    }
+}
