@@ -1,7 +1,9 @@
 package dev.covey.dist;
 
 import dev.covey.cli.Cli;
+import dev.covey.cli.command.Root;
 import dev.covey.dist.command.NodeCommandLine;
+import dev.covey.dist.doctor.LocalStatus;
 import dev.covey.dist.program.Logging;
 import dev.covey.dist.program.Version;
 import dev.covey.runtime.time.Clock;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Set;
+import picocli.CommandLine;
 
 /** The program. */
 public final class Main {
@@ -37,15 +40,23 @@ public final class Main {
         var commands = Cli.commands(Clock.system());
         NodeCommandLine.addTo(commands);
         String[] words = Cli.ordered(arguments);
-        return Cli.commandLine(Version.text(), commands, words).execute(words);
+        CommandLine line = Cli.commandLine(Version.text(), commands, words);
+        line.<Root>getCommand().statusFrom(new LocalStatus(Clock.system()));
+        return line.execute(words);
     }
 
     /**
      * Runs one command per line of standard input, for {@code covey-warm}: the JVM builds its class
-     * cache from a single process. Returns the highest exit code.
+     * cache from a single process. Returns the highest exit code. A line that begins with "-" may
+     * fail, as in a makefile.
      */
     private static int train() {
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        return input.lines().mapToInt(line -> run(line.split(" "))).max().orElse(0);
+        return input.lines().mapToInt(Main::trainWith).max().orElse(0);
+    }
+
+    private static int trainWith(String line) {
+        int exit = run(line.replaceFirst("^-", "").split(" "));
+        return line.startsWith("-") ? 0 : exit;
     }
 }

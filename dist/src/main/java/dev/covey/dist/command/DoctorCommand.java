@@ -3,6 +3,8 @@ package dev.covey.dist.command;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.Refusal;
 import dev.covey.cli.command.Connection;
+import dev.covey.cli.command.StatusOptions;
+import dev.covey.cli.output.Cells;
 import dev.covey.cli.output.Column;
 import dev.covey.cli.output.Table;
 import dev.covey.dist.directory.DataDirectory;
@@ -12,6 +14,7 @@ import dev.covey.dist.doctor.Finding.Verdict;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ArrayNode;
@@ -21,16 +24,17 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "doctor",
         description =
-                "Checks this machine: process, disk, certificate, ports, core, masters, clock."
+                "Checks this machine, the network and the quorum, and says what to do."
                         + " Ends with 1 if something is wrong.")
 final class DoctorCommand implements Runnable {
 
     @Mixin Connection connection = new Connection();
+    @Mixin StatusOptions options = new StatusOptions();
 
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        List<Finding> findings = new Doctor(directory, Clock.system()).examine();
+        List<Finding> findings = new Doctor(directory, Clock.system(), options.timeout()).examine();
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         for (Finding finding : findings) {
@@ -44,12 +48,24 @@ final class DoctorCommand implements Runnable {
                 new Table(
                         Column.at("CHECK", "/check"),
                         Column.at("VERDICT", "/verdict"),
-                        Column.at("FOUND", "/found"),
-                        Column.at("REMEDY", "/remedy"));
+                        Column.at("FOUND", "/found"));
         connection.output().list(answer, table, "Nothing was checked.");
+        if (!connection.output().machine()) {
+            connection.output().lines(remedies(findings));
+        }
         long bad = findings.stream().filter(f -> f.verdict() == Verdict.BAD).count();
         if (bad > 0) {
             throw new Refusal(ExitCode.FAILED, bad + " of these must be mended.");
         }
+    }
+
+    /** Remedies are too long for a column, so they follow the table. */
+    private static List<String> remedies(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> !finding.remedy().isEmpty())
+                .map(finding -> Cells.safe(finding.check() + ": " + finding.remedy()))
+                .distinct()
+                .flatMap(line -> Stream.of("", line))
+                .toList();
     }
 }

@@ -2,41 +2,36 @@ package dev.covey.dist.doctor;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import dev.covey.dist.contact.Epochs;
 import dev.covey.dist.contact.KnownMasters;
-import dev.covey.dist.contact.Parted;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.Core;
-import dev.covey.model.ProblemException;
-import java.io.File;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.Files;
+import dev.covey.model.HostAlert;
+import dev.covey.runtime.time.Clock;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
-/** Looks at one node. Blocks for some seconds at most; for one thread. */
+/** Adds slower-moving checks to the diagnosis of the status commands. Blocks; for one thread. */
 public final class Doctor {
 
-    private static final long LEAST_BYTES = 300_000_000L;
-    private static final int WARN_FREE_PERCENT = 10;
-    private static final int CONNECT_MILLIS = 2000;
-
     private final DataDirectory directory;
-    private final InstantSource clock;
+    private final Clock clock;
+    private final Duration timeout;
 
-    /** Looks at the node of a data directory. */
-    public Doctor(DataDirectory directory, InstantSource clock) {
+    /** Looks at the node of a data directory, and waits for each master up to the time-out. */
+    public Doctor(DataDirectory directory, Clock clock, Duration timeout) {
         this.directory = directory;
         this.clock = clock;
+        this.timeout = timeout;
     }
 
     /** What every check has found. */
@@ -49,73 +44,109 @@ public final class Doctor {
                             "there is none in " + directory.root(),
                             "Make one with 'covey up' or 'covey join', or give --data-dir."));
         }
-        List<Finding> findings = new ArrayList<>();
-        findings.add(running());
-        findings.add(disk());
-        findings.add(certificate());
-        if (node.get().master()) {
-            findings.addAll(ports(node.get()));
-            leftOutside(node.get()).ifPresent(findings::add);
+        Observation seen = new Observer(directory, node.get(), clock, timeout).observe();
+        List<Finding> findings = new ArrayList<>(new Diagnosis(seen).findings());
+        if (seen.hasQuorum()) {
+            findings.addAll(cluster(seen.best().at("/cluster/status")));
         }
+        if (node.get().master()) {
+            leftOutside(seen).ifPresent(findings::add);
+        }
+        seen.self().health().ifPresent(health -> findings.addAll(stalls(health)));
+        clock(seen).ifPresent(findings::add);
+        findings.add(certificate());
         if (node.get().worker()) {
             findings.add(core());
         }
-        findings.addAll(new MasterProbe(new KnownMasters(directory, clock), clock).findings());
         return findings;
     }
 
-    private Optional<Finding> leftOutside(NodeFile node) {
-        return new Parted(directory, clock)
-                .look(node.nodeId())
-                .map(
-                        parting ->
-                                Finding.bad(
-                                        "epoch",
-                                        "the cluster went on without this master: epoch %d, at %s"
-                                                .formatted(
-                                                        parting.incarnation(),
-                                                        parting.at().truncatedTo(SECONDS)),
-                                        "'covey quorum diverged' lists what only it has; then"
-                                                + " 'covey leave --yes' and join anew."));
+    /** Asks only masters that refused this node; a silent one would delay the result. */
+    private Optional<Finding> leftOutside(Observation seen) {
+        KnownMasters masters = new KnownMasters(directory, clock);
+        List<Epochs.Whom> refusing =
+                masters.all().stream()
+                        .filter(
+                                master ->
+                                        seen.replies().get(master.id())
+                                                instanceof MasterReply.Rejected)
+                        .map(Epochs.Whom::of)
+                        .toList();
+        if (refusing.isEmpty()) {
+            return Optional.empty();
+        }
+        return new Epochs(masters.identity(), clock)
+                .ask(refusing).stream()
+                        .flatMap(
+                                heard ->
+                                        heard instanceof Epochs.Heard.Answer answer
+                                                ? answer.reach().without(seen.self().id()).stream()
+                                                : Stream.empty())
+                        .findFirst()
+                        .map(
+                                parting ->
+                                        Finding.bad(
+                                                "epoch",
+                                                "the cluster went on without this master: epoch %d, at %s"
+                                                        .formatted(
+                                                                parting.incarnation(),
+                                                                parting.at().truncatedTo(SECONDS)),
+                                                "'covey quorum diverged' lists what only it has;"
+                                                    + " then 'covey leave --yes' and join anew."));
     }
 
-    private Finding running() {
-        if (Files.exists(directory.ready()) && held()) {
-            return Finding.ok("process", "runs and is ready");
-        }
-        return held()
-                ? Finding.warn(
-                        "process",
-                        "runs, but is not ready yet",
-                        "Wait a minute; then read %s/covey.log or 'journalctl -u covey'."
-                                .formatted(directory.log()))
-                : Finding.bad(
-                        "process",
-                        "does not run",
-                        "Start it: 'systemctl start covey', or 'covey up --service'.");
+    private static List<Finding> cluster(JsonNode status) {
+        String state = status.path("state").asString("");
+        String remedy = "See 'covey nodes', and 'covey events' on a master.";
+        List<Finding> findings = new ArrayList<>();
+        findings.add(
+                state.equals("Active")
+                        ? Finding.ok("cluster", state)
+                        : Finding.warn(
+                                "cluster", state + ": " + status.path("why").asString(""), remedy));
+        status.path("warnings")
+                .forEach(
+                        warning ->
+                                findings.add(
+                                        Finding.warn("cluster", warning.asString(""), remedy)));
+        return findings;
     }
 
-    private boolean held() {
-        try {
-            directory.lock().close();
-            return false;
-        } catch (ProblemException e) {
-            return true;
-        }
+    private static List<Finding> stalls(NodeHealth health) {
+        return List.of(
+                alert(health, HostAlert.Cause.MACHINE_PAUSED, "pauses", "none reported"),
+                alert(health, HostAlert.Cause.DISK_SLOW, "disk sync", "fast enough"));
     }
 
-    private Finding disk() {
-        File place = directory.root().toFile();
-        long free = place.getUsableSpace();
-        long percent = free * 100 / Math.max(1, place.getTotalSpace());
-        String found = "%d MB free (%d %%) at %s".formatted(free / 1_000_000, percent, place);
-        String remedy = "Free some space; 'du -xsh /var/* | sort -h' shows what is large.";
-        if (free < LEAST_BYTES) {
-            return Finding.bad("disk", found, remedy);
+    private static Finding alert(
+            NodeHealth health, HostAlert.Cause cause, String check, String otherwise) {
+        return health.alerts().stream()
+                .filter(alert -> alert.cause() == cause)
+                .findFirst()
+                .map(alert -> Finding.of(check, alert))
+                .orElseGet(() -> Finding.ok(check, otherwise));
+    }
+
+    /** Compares this machine's clock with that of the master that differs most. */
+    private static Optional<Finding> clock(Observation seen) {
+        TreeMap<Long, String> offsets = new TreeMap<>();
+        for (var reply : seen.replies().entrySet()) {
+            if (reply.getValue() instanceof MasterReply.Answered answered
+                    && !reply.getKey().equals(seen.self().id())) {
+                offsets.put(answered.clockOffset().toSeconds(), seen.name(reply.getKey()));
+            }
         }
-        return percent < WARN_FREE_PERCENT
-                ? Finding.warn("disk", found, remedy)
-                : Finding.ok("disk", found);
+        return Optional.ofNullable(offsets.lastEntry())
+                .map(worst -> clock(worst.getKey(), worst.getValue()));
+    }
+
+    private static Finding clock(long seconds, String master) {
+        String found = "%d s from that of master '%s'".formatted(seconds, master);
+        String remedy = "Let the machines keep time, such as with chrony or systemd-timesyncd.";
+        if (seconds > 60) {
+            return Finding.bad("clock", found, remedy);
+        }
+        return seconds > 5 ? Finding.warn("clock", found, remedy) : Finding.ok("clock", found);
     }
 
     private Finding certificate() {
@@ -133,37 +164,8 @@ public final class Doctor {
         }
         Duration life = Duration.between(from, until);
         return Duration.between(now, until).compareTo(life.dividedBy(10)) < 0
-                ? Finding.warn("certificate", found, "It should have been renewed: see 'masters'.")
+                ? Finding.warn("certificate", found, "It should have been renewed: see 'agent'.")
                 : Finding.ok("certificate", found);
-    }
-
-    private static List<Finding> ports(NodeFile node) {
-        Map<String, Integer> ports = new TreeMap<>();
-        ports.put("console and API", node.ports().https());
-        ports.put("agents", node.ports().agents());
-        List<Finding> findings = new ArrayList<>();
-        String host = node.listen().equals("0.0.0.0") ? "127.0.0.1" : node.listen();
-        ports.forEach(
-                (what, port) ->
-                        findings.add(
-                                reachable(host, port)
-                                        ? Finding.ok("port " + port, what + ", answers")
-                                        : Finding.bad(
-                                                "port " + port,
-                                                what + ", does not answer on " + host,
-                                                "Start the node; 'ss -ltnp' shows who else has"
-                                                        + " the port.")));
-        return findings;
-    }
-
-    /** True if something takes connections there. */
-    static boolean reachable(String host, int port) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static Finding core() {

@@ -1,5 +1,6 @@
 package dev.covey.dist.doctor;
 
+import dev.covey.model.HostAlert;
 import java.util.Locale;
 
 /**
@@ -34,5 +35,15 @@ public record Finding(String check, Verdict verdict, String found, String remedy
 
     static Finding bad(String check, String found, String remedy) {
         return new Finding(check, Verdict.BAD, found, remedy);
+    }
+
+    static Finding of(String check, HostAlert alert) {
+        Verdict verdict = alert.cause() == HostAlert.Cause.DISK_FULL ? Verdict.BAD : Verdict.WARN;
+        return new Finding(check, verdict, alert.text(), alert.remedy());
+    }
+
+    /** Puts check, cause and remedy into one line. */
+    String line() {
+        return check + ": " + found + (found.endsWith(".") ? " " : ". ") + remedy;
     }
 }

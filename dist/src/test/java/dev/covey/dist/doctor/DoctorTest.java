@@ -11,10 +11,11 @@ import dev.covey.model.Ports;
 import dev.covey.model.Role;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.time.FakeClock;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DoctorTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir Path place;
 
@@ -58,16 +61,16 @@ final class DoctorTest {
     @Test
     void withoutANodeItSaysHowToMakeOne() {
         List<Finding> findings =
-                new Doctor(new DataDirectory(place), InstantSource.system()).examine();
+                new Doctor(new DataDirectory(place), Clock.system(), TIMEOUT).examine();
         assertThat(bad(findings)).containsExactly("node");
         assertThat(findings.getFirst().remedy()).contains("covey up");
     }
 
     @Test
-    void aNodeThatDoesNotRunIsNamedWithItsPortsAndMasters() throws Exception {
-        List<Finding> findings = new Doctor(founded(), InstantSource.system()).examine();
-        assertThat(bad(findings)).contains("process", "masters").doesNotContain("certificate");
-        assertThat(bad(findings)).anyMatch(check -> check.startsWith("port "));
+    void aNodeThatDoesNotRunIsNamedWithARemedy() throws Exception {
+        List<Finding> findings = new Doctor(founded(), Clock.system(), TIMEOUT).examine();
+        assertThat(bad(findings)).contains("process", "quorum").doesNotContain("certificate");
+
         assertThat(findings)
                 .filteredOn(f -> f.verdict() != Verdict.OK)
                 .allSatisfy(f -> assertThat(f.remedy()).isNotEmpty());
@@ -76,10 +79,10 @@ final class DoctorTest {
     @Test
     void aCertificateOutOfItsDatesIsNamed() throws Exception {
         DataDirectory directory = founded();
-        InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofDays(40));
-        assertThat(bad(new Doctor(directory, later).examine())).contains("certificate");
-        InstantSource soon = InstantSource.offset(InstantSource.system(), Duration.ofHours(23));
-        assertThat(new Doctor(directory, soon).examine())
+        Clock later = new FakeClock(Instant.now().plus(Duration.ofDays(40)));
+        assertThat(bad(new Doctor(directory, later, TIMEOUT).examine())).contains("certificate");
+        Clock soon = new FakeClock(Instant.now().plus(Duration.ofHours(23)));
+        assertThat(new Doctor(directory, soon, TIMEOUT).examine())
                 .filteredOn(f -> f.check().equals("certificate"))
                 .allMatch(f -> f.verdict() == Verdict.WARN);
     }

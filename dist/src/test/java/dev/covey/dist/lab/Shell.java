@@ -60,7 +60,7 @@ public final class Shell {
     }
 
     /** Runs a command that must succeed within ten seconds. */
-    static String must(String... command) {
+    public static String must(String... command) {
         return run(Duration.ofSeconds(10), List.of(command)).orThrow(List.of(command));
     }
 

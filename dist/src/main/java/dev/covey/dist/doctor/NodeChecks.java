@@ -1,0 +1,175 @@
+package dev.covey.dist.doctor;
+
+import dev.covey.agent.health.DiskSpace;
+import dev.covey.agent.session.Session;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.health.NodeHealth;
+import dev.covey.dist.preflight.OwnAddress;
+import dev.covey.master.connectivity.PortProbe;
+import dev.covey.model.HostAlert;
+import dev.covey.model.Link;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Judges this machine's process, disk, addresses and session. */
+record NodeChecks(Observation seen) {
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>(List.of(process(), disk()));
+        Optional<String> duplicate = seen.self().duplicate();
+        if (duplicate.isPresent()) {
+            // A copy lacks the node's address, too, but it must not take that address over.
+            findings.add(Finding.bad("identity", duplicate.get(), Session.DUPLICATE_REMEDY));
+            return findings;
+        }
+        findings.add(address());
+        String id = seen.self().id();
+        if (seen.runs(id) && seen.member(id).path("state").asString("").equals("unreachable")) {
+            findings.add(
+                    Finding.bad(
+                            "database",
+                            "the leader does not hear this member",
+                            "Mend the other problems first; then read the log: 'journalctl -u"
+                                    + " covey'."));
+        }
+        seen.self().health().ifPresent(health -> findings.add(session(health)));
+        return findings;
+    }
+
+    private Finding process() {
+        if (!seen.self().running()) {
+            return Finding.bad(
+                    "process",
+                    "does not run",
+                    "Start it: 'systemctl start covey', or 'covey up --service'.");
+        }
+        return seen.self().hung()
+                ? Finding.bad(
+                        "process",
+                        "runs, but does not answer",
+                        "It is starting, frozen or overloaded. If this lasts: 'systemctl restart"
+                                + " covey'.")
+                : Finding.ok("process", "runs");
+    }
+
+    private Finding disk() {
+        DiskSpace space = seen.self().disk();
+        return seen.self().health().stream()
+                .flatMap(health -> health.alerts().stream())
+                .filter(alert -> alert.cause() == HostAlert.Cause.DISK_FULL)
+                .findFirst()
+                .or(space::alert)
+                .map(alert -> Finding.of("disk", alert))
+                .orElseGet(
+                        () -> Finding.ok("disk", space.freeBytes() / 1_000_000 + " MB are free"));
+    }
+
+    private Finding session(NodeHealth health) {
+        if (!health.master().isEmpty()) {
+            return Finding.ok("agent", "reports to '" + seen.name(health.master()) + "'");
+        }
+        String found = "reports to no master: " + health.disconnected();
+        String remedy =
+                "It reconnects by itself once it reaches the agents' port of an active master.";
+        boolean lost = seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
+        return lost ? Finding.bad("agent", found, remedy) : Finding.warn("agent", found, remedy);
+    }
+
+    /** The links as the cluster has them; the node's own file keeps those of its join. */
+    private List<Link> links() {
+        JsonNode links = seen.node(seen.self().id()).path("links");
+        return links.isEmpty()
+                ? seen.self().file().links()
+                : links.valueStream()
+                        .map(
+                                link ->
+                                        new Link(
+                                                link.path("number").asInt(0),
+                                                link.path("address").asString(""),
+                                                link.path("priority").asInt(0)))
+                        .toList();
+    }
+
+    /** Whether this machine has lost an address. One that others reach it at is translated. */
+    private boolean isGone(String host) {
+        return seen.self().lacks().test(host)
+                && seen.probesOf(seen.self().id())
+                        .noneMatch(
+                                probe ->
+                                        probe.address().host().equals(host)
+                                                && probe.result() == PortProbe.Result.OPEN);
+    }
+
+    /** Whether the cluster dials this node at an address where it cannot be reached. */
+    boolean isMisaddressed() {
+        return address().verdict() == Finding.Verdict.BAD;
+    }
+
+    private Finding address() {
+        NodeFile file = seen.self().file();
+        for (Link link : links()) {
+            if (isGone(link.address())) {
+                return moved(link);
+            }
+            if (file.mayVote()
+                    && OwnAddress.excludes(file.listen(), link.address())
+                    && !seen.self().lacks().test(link.address())) {
+                return Finding.bad(
+                        "address",
+                        "other nodes dial %s, but this node listens on %s only"
+                                .formatted(link.address(), file.listen()),
+                        "Run 'covey up --service --listen 0.0.0.0'.");
+            }
+        }
+        return Finding.ok(
+                "address", links().stream().map(Link::address).collect(Collectors.joining(", ")));
+    }
+
+    private Finding moved(Link gone) {
+        LocalNode self = seen.self();
+        String found = "this machine no longer has the node's address " + gone.address();
+        if (OwnAddress.isLoopback(self.address())
+                || links().stream().anyMatch(link -> link.address().equals(self.address()))) {
+            return Finding.bad(
+                    "address",
+                    found,
+                    "Bring its interface up again; 'ip address' shows the interfaces.");
+        }
+        String name = seen.name(self.id());
+        String options =
+                links().stream()
+                        .map(
+                                link ->
+                                        option(
+                                                link,
+                                                link.equals(gone)
+                                                        ? self.address()
+                                                        : link.address()))
+                        .collect(Collectors.joining(" "));
+        String remedy =
+                "On the active master run 'covey node readdress %s %s'".formatted(name, options);
+        if (seen.node(self.id()).path("publicAddress").asString("").equals(gone.address())) {
+            remedy +=
+                    " and 'covey node update %s --public-address %s'"
+                            .formatted(name, self.address());
+        }
+        if (self.lacks().test(self.file().listen())) {
+            remedy += ", and here 'covey up --service --listen %s'".formatted(self.address());
+        }
+        found += "; it has " + self.address();
+        return seen.answered()
+                ? Finding.bad("address", found, remedy + ".")
+                : Finding.warn("address", found, remedy + ", unless that was done.");
+    }
+
+    private static String option(Link link, String address) {
+        return "--link"
+                + link.number()
+                + " "
+                + address
+                + (link.priority() == 0 ? "" : ",priority=" + link.priority());
+    }
+}

@@ -1,0 +1,95 @@
+package dev.covey.dist.doctor;
+
+import dev.covey.cli.client.Reply;
+import dev.covey.cli.client.SingleRequest;
+import dev.covey.cli.client.Target;
+import dev.covey.cli.client.UnixSocket;
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.model.Endpoint;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.tls.LiveCredentials;
+import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.MasterTrust;
+import dev.covey.pki.tls.Tls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.InstantSource;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Asks one master for its status. The time-out counts only waiting for the master, so the slow
+ * start of this process does not make a master look dead. Safe from any thread.
+ *
+ * @param probe whether the master also tests the ports of the other members
+ */
+record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
+
+    /** The time for a TCP connection, and for a master to have its view confirmed. */
+    Duration step() {
+        return Duration.ofMillis(Math.min(3000, timeout.toMillis() * 2 / 5));
+    }
+
+    /** Asks the master on this machine through its Unix socket. */
+    MasterReply ask(DataDirectory directory) {
+        String token = Target.local(directory.root()).map(Target::token).orElse("");
+        try {
+            return request(UnixSocket.open(directory.apiSocket(), millis(timeout)), token);
+        } catch (SocketTimeoutException e) {
+            return new MasterReply.TimedOut();
+        } catch (IOException | ProblemException e) {
+            return new MasterReply.Unreachable();
+        }
+    }
+
+    /** Asks with this node's certificate. It ignores dates, as members do among themselves. */
+    MasterReply ask(String master, Endpoint address, NodeIdentity identity) {
+        Socket tcp = new Socket(java.net.Proxy.NO_PROXY);
+        try (tcp) {
+            tcp.connect(new InetSocketAddress(address.host(), address.port()), millis(step()));
+            tcp.setTcpNoDelay(true);
+            tcp.setSoTimeout(millis(timeout));
+            SSLContext context =
+                    Tls.context(
+                            new LiveKeys(new LiveCredentials(identity.credentials())),
+                            new MasterTrust(identity::authorities, master::equals));
+            SSLSocket tls =
+                    (SSLSocket)
+                            context.getSocketFactory()
+                                    .createSocket(tcp, address.host(), address.port(), true);
+            tls.setSSLParameters(Tls.clusterClient());
+            tls.startHandshake();
+            return request(tls, "");
+        } catch (IOException | ProblemException e) {
+            if (!tcp.isConnected()) {
+                return new MasterReply.Unreachable();
+            }
+            return e instanceof SocketTimeoutException
+                    ? new MasterReply.TimedOut()
+                    : new MasterReply.Rejected(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private MasterReply request(Socket socket, String token) throws IOException {
+        Reply reply =
+                SingleRequest.get(
+                        socket,
+                        "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(),
+                        token);
+        long now = clock.millis();
+        JsonNode body = reply.json();
+        return reply.status() == 200
+                ? new MasterReply.Answered(
+                        body, Duration.ofMillis(body.path("clockMillis").asLong(now) - now).abs())
+                : new MasterReply.Rejected(body.path("detail").asString("HTTP " + reply.status()));
+    }
+
+    private static int millis(Duration time) {
+        return Math.toIntExact(time.toMillis());
+    }
+}
