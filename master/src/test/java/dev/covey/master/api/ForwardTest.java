@@ -39,6 +39,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(60)
 final class ForwardTest {
@@ -216,4 +217,21 @@ cluster.depose();
 CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m2"));
 
 assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201); }
+    @Test
+    void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
+        Caller root = start();
+        assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean()).isTrue();
+        cluster.depose();
+        JsonNode status = root.get("/v1/status").json();
+        assertThat(status.at("/cluster/status/state").asString()).isEqualTo("Unavailable");
+        assertThat(status.at("/masters/quorum/ok").asBoolean()).isFalse();
+        assertThat(status.findValues("active")).noneMatch(JsonNode::asBoolean);
+        assertThat(root.get("/v1/clusters/self").json()).isEqualTo(status.path("cluster"));
+        assertThat(root.get("/v1/clusters/self/nodes").json().path("items"))
+                .isEqualTo(status.at("/nodes/items"));
+        assertThat(root.get("/v1/clusters/self/masters").json().path("quorum"))
+                .isEqualTo(status.at("/masters/quorum"));
+        assertThat(root.get("/v1/status?waitMillis=-1").status()).isEqualTo(400);
+        assertThat(standby.caller().get("/v1/status").status()).isEqualTo(401);
+    }
 }
