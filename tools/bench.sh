@@ -5,7 +5,7 @@
 # What figures are compared with, and what asks for them.
 bench_packages=(wrk)
 
-# build_plain_etcd FOLDER: stock etcd of the version that Covey runs, with etcdctl and the benchmark.
+# build_plain_etcd FOLDER: stock etcd of the version that Covey runs, with etcdctl and benchmark.
 build_plain_etcd() {
     local module=$1/source
     say "building etcd and its benchmark to compare with (Go module proxy; takes minutes)"

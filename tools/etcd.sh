@@ -28,7 +28,7 @@ go_build() {
     return 1
 }
 
-# need_etcd [ARCHITECTURE]: prints where the program is; builds it once for each state of its source.
+# need_etcd [ARCHITECTURE]: prints where the program is; builds it once for each version.
 need_etcd() {
     local arch=${1:-$(machine)} program
     program=$(cache_dir)/etcd-$(cat "$root"/tools/etcd/* | sha256sum | cut -c-12)-$arch/covey-etcd

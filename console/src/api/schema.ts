@@ -267,6 +267,7 @@ export interface Masters {
   leader: string;
   term: number;
   committed: number;
+  electionTimeoutMillis?: number;
   changing: boolean;
   at: string;
   quorum: {

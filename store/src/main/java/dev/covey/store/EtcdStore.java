@@ -262,6 +262,11 @@ public final class EtcdStore implements Store, AutoCloseable {
         return Optional.of(supervisor.trouble()).filter(words -> !words.isEmpty());
     }
 
+    /** Says why this copy must be replaced; empty if it is sound. */
+    public Optional<String> damage() {
+        return Optional.of(local.status().getDamage()).filter(why -> !why.isEmpty());
+    }
+
     /** Completes with the reason if this process must end because it is a copy of another. */
     public CompletionStage<Problem> ended() {
         return ended;

@@ -1,6 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.kv.KeySpace;
+import dev.covey.kv.Txn;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Leadership;
 import dev.covey.runtime.store.Standing;
@@ -64,26 +65,26 @@ final class LeadershipTracker implements Leadership {
                 && claiming.isDone()
                 && local.mirror.isLoaded()
                 && local.config.mode() != StoreConfig.Mode.WITNESS) {
-            claiming =
-                    local.client
-                            .txn(LeaderClaim.takeOver(keys, local.node(), local.status().getTerm()))
-                            .thenCompose(
-                                    response ->
-                                            local.mirror
-                                                    .reach(response.getHeader().getRevision())
-                                                    .thenAccept(after -> adopt(response, after)));
+            Txn takeOver = LeaderClaim.takeOver(keys, local.node(), local.status().getTerm());
+            claiming = local.client.txn(takeOver).thenCompose(this::claimed);
         }
     }
 
-    private synchronized void adopt(Rpc.TxnResponse response, KeySpace after) {
-        if (response.getSucceeded()) {
-            held =
-                    LeaderClaim.of(after)
-                            .filter(
-                                    claim ->
-                                            claim.revision() == response.getHeader().getRevision());
-            step();
-        }
+    private CompletionStage<Void> claimed(Rpc.TxnResponse response) {
+        long revision = response.getHeader().getRevision();
+        return local.mirror
+                .reach(revision)
+                .thenAccept(
+                        keys -> {
+                            if (response.getSucceeded()) {
+                                adopt(keys, revision);
+                            }
+                        });
+    }
+
+    private synchronized void adopt(KeySpace keys, long revision) {
+        held = LeaderClaim.of(keys).filter(claim -> claim.revision() == revision);
+        step();
     }
 
     private Standing.Role role() {

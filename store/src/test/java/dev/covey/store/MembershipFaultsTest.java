@@ -18,7 +18,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,29 +49,20 @@ class MembershipFaultsTest {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MembershipFaultsTest: -Dcovey.seed=" + seed);
         try (Tasks tasks = new Tasks("faults")) {
-            CompletableFuture.allOf(
-                            IntStream.range(0, clusters)
-                                    .mapToObj(
-                                            i ->
-                                                    CompletableFuture.runAsync(
-                                                            () -> {
-                                                                try (TestCluster cluster =
-                                                                        new TestCluster(
-                                                                                root,
-                                                                                Duration.ofSeconds(
-                                                                                        1))) {
-                                                                    new Trial(
-                                                                                    cluster,
-                                                                                    new Random(
-                                                                                            seed
-                                                                                                    + i),
-                                                                                    tasks)
-                                                                            .run(rounds);
-                                                                }
-                                                            },
-                                                            tasks::executeHeavy))
-                                    .toArray(CompletableFuture<?>[]::new))
-                    .join();
+            CompletableFuture<?>[] trials = new CompletableFuture<?>[clusters];
+            for (int i = 0; i < clusters; i++) {
+                Random random = new Random(seed + i);
+                trials[i] =
+                        CompletableFuture.runAsync(
+                                () -> trial(random, rounds, tasks), tasks::executeHeavy);
+            }
+            CompletableFuture.allOf(trials).join();
+        }
+    }
+
+    private void trial(Random random, int rounds, Tasks tasks) {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(1))) {
+            new Trial(cluster, random, tasks).run(rounds);
         }
     }
 
@@ -146,25 +136,20 @@ class MembershipFaultsTest {
         private void shrink() {
             Collections.shuffle(nodes, random);
             List<String> leaving = List.copyOf(nodes.subList(0, 2));
-            withFault(
-                    300,
-                    () ->
-                            leaving.forEach(
-                                    node ->
-                                            cluster.change(
-                                                    quorum ->
-                                                            quorum.transferLeadership(
-                                                                            nodes.getLast())
-                                                                    .thenCompose(
-                                                                            _ ->
-                                                                                    quorum.remove(
-                                                                                            node)))));
+            withFault(300, () -> leaving.forEach(this::remove));
             nodes.removeAll(leaving);
             for (String node : leaving) {
                 cluster.member(node).stop();
                 StoreDirectory.deleteTree(cluster.member(node).directory.root());
             }
             verify();
+        }
+
+        private void remove(String node) {
+            cluster.change(
+                    quorum ->
+                            quorum.transferLeadership(nodes.getLast())
+                                    .thenCompose(_ -> quorum.remove(node)));
         }
 
         private void withFault(int withinMillis, Runnable step) {

@@ -63,18 +63,7 @@ class RestartTest {
             cluster.write("k", "1");
             until(
                     "the standbys know each other",
-                    () ->
-                            Stream.of("b", "c")
-                                    .map(node -> cluster.member(node).store().quorum().view())
-                                    .allMatch(
-                                            view ->
-                                                    view.voters().stream()
-                                                                    .filter(
-                                                                            voter ->
-                                                                                    voter.lastContact()
-                                                                                            .isPresent())
-                                                                    .count()
-                                                            == 3));
+                    () -> hearsAll(cluster.member("b")) && hearsAll(cluster.member("c")));
             long since = Clock.system().nanos();
             cluster.member("a").stopJava();
             cluster.write("k", "2");
@@ -213,5 +202,10 @@ class RestartTest {
             cluster.member("a").stopJava();
             assertThat(cluster.member("a").start().store().view().list("big/")).hasSize(17);
         }
+    }
+
+    private static boolean hearsAll(TestMember member) {
+        var voters = member.store().quorum().view().voters();
+        return voters.stream().filter(voter -> voter.lastContact().isPresent()).count() == 3;
     }
 }

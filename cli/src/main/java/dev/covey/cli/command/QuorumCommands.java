@@ -78,6 +78,13 @@ public final class QuorumCommands {
         lines.add(fact("Active master", leader(masters)));
         lines.add(fact("Epoch", Cells.text(masters.path("epoch"))));
         lines.add(fact("Term", Cells.text(masters.path("term"))));
+        if (masters.has("electionTimeoutMillis")) {
+            long millis = masters.path("electionTimeoutMillis").asLong(0);
+            lines.add(
+                    fact(
+                            "Timeouts",
+                            "election " + millis + " ms, heartbeat " + millis / 20 + " ms"));
+        }
         lines.add(fact("Log", "committed up to " + Cells.text(masters.path("committed"))));
         lines.add(fact("Revision", Cells.text(masters.path("revision"))));
         lines.add(

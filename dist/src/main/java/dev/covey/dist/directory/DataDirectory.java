@@ -7,13 +7,10 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -264,36 +261,8 @@ public final class DataDirectory {
 
     /** Says which node lives here. */
     public void write(NodeFile node) {
-        io(
-                "write node.json",
-                () -> {
-                    Path file = writeAtomically(root.resolve("node.json"), node);
-                    Files.deleteIfExists(joining());
-                    return file;
-                });
-    }
-
-    private static Path writeAtomically(Path file, Object value) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel =
-                FileChannel.open(
-                        fresh,
-                        java.util.Set.of(
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.WRITE,
-                                StandardOpenOption.TRUNCATE_EXISTING),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))) {
-            channel.write(
-                    java.nio.ByteBuffer.wrap(
-                            (Json.text(value) + "\n").getBytes(StandardCharsets.UTF_8)));
-            channel.force(true);
-        }
-        return Files.move(
-                fresh,
-                file,
-                java.nio.file.StandardCopyOption.ATOMIC_MOVE,
-                java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        SecretFile.write(root.resolve("node.json"), Json.text(node) + "\n");
+        SecretFile.delete(joining());
     }
 
     /** Takes the directory for this process; another that holds it is named. */
@@ -325,7 +294,7 @@ public final class DataDirectory {
     /** Stops the etcd process that the node has left running, if there is one. */
     public void stopDatabase() {
         EtcdProcess.stop(new StoreDirectory(store()));
-}
+    }
 
     /**
      * Whether a process holds the directory. Testing the lock takes it for a moment, which could

@@ -27,7 +27,11 @@ record NodeChecks(Observation seen) {
         }
         findings.add(address());
         String id = seen.self().id();
-        if (seen.runs(id) && seen.member(id).path("state").asString("").equals("unreachable")) {
+        String database = seen.self().health().map(NodeHealth::database).orElse("");
+        if (!database.isEmpty()) {
+            findings.add(Finding.bad("database", "does not run", database));
+        } else if (seen.runs(id)
+                && seen.member(id).path("state").asString("").equals("unreachable")) {
             findings.add(
                     Finding.bad(
                             "database",

@@ -19,9 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param master the id of the master that confirms its heartbeats; empty if none does
  * @param disconnected why its last session ended
  * @param duplicate why the cluster refuses it as a copy of another machine; empty if it does not
+ * @param database why its etcd does not run; empty if it does, and on a worker
  */
 public record NodeHealth(
-        String master, String disconnected, String duplicate, List<HostAlert> alerts) {
+        String master,
+        String disconnected,
+        String duplicate,
+        String database,
+        List<HostAlert> alerts) {
 
     private static final int LARGEST = 64 << 10;
 
@@ -42,6 +47,7 @@ public record NodeHealth(
                             json.path("master").asString(""),
                             json.path("disconnected").asString(""),
                             json.path("duplicate").asString(""),
+                            json.path("database").asString(""),
                             alerts));
         } catch (IOException | ProblemException e) {
             return Optional.empty();
@@ -53,7 +59,8 @@ public record NodeHealth(
                 Json.object()
                         .put("master", master)
                         .put("disconnected", disconnected)
-                        .put("duplicate", duplicate);
+                        .put("duplicate", duplicate)
+                        .put("database", database);
         ObjectNode texts = json.putObject("alerts");
         alerts.forEach(alert -> texts.put(alert.cause().code(), alert.text()));
         return Json.bytes(json);

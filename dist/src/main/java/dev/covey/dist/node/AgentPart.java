@@ -42,6 +42,7 @@ import dev.covey.model.Ports;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.Loop;
+import dev.covey.store.EtcdStore;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
 import java.io.IOException;
@@ -114,7 +115,7 @@ final class AgentPart implements AutoCloseable {
         MasterBook book =
                 new MasterBook(around.directory().masters(), certificates, Optional.of(own()));
         session = new Session(links, book, parts, why -> end.accept(removed(why)));
-        monitor(report);
+        monitor(report, mastership);
         Worker worker = new Worker(desired, log, driver, time, report);
         // Closed from the last to the first: when nothing else calls the driver any more, it is
         // read for the last time, so that a planned stop loses nothing; then its core ends.
@@ -140,17 +141,23 @@ final class AgentPart implements AutoCloseable {
         talking.start();
     }
 
-    private void monitor(Report report) throws IOException {
+    private void monitor(Report report, Mastership mastership) throws IOException {
         HostMonitor host =
                 closing.add(new HostMonitor(around.directory().agent(), report, around.clock()));
         closing.add(
                 new HealthServer(
-                        around.directory().healthSocket(), () -> health(host), around.tasks()));
+                        around.directory().healthSocket(),
+                        () -> health(host, mastership),
+                        around.tasks()));
     }
 
-    private NodeHealth health(HostMonitor host) {
+    private NodeHealth health(HostMonitor host, Mastership mastership) {
         return new NodeHealth(
-                master(), session.standing().why(), session.duplicate().orElse(""), host.alerts());
+                master(),
+                session.standing().why(),
+                session.duplicate().orElse(""),
+                mastership.store().flatMap(EtcdStore::trouble).orElse(""),
+                host.alerts());
     }
 
     /** Somebody waits for what it does next. */

@@ -47,7 +47,8 @@ final class Mastership implements AutoCloseable {
     private volatile Consumer<List<String>> trouble = _ -> {};
     private Surroundings around;
     private Optional<AgentPart> agent = Optional.empty();
-    private Optional<MemberPart> part = Optional.empty();
+    private Optional<String> damage = Optional.empty();
+    private volatile Optional<MemberPart> part = Optional.empty();
     private Optional<Probes> probes = Optional.empty();
     private Optional<Tasks> tasks = Optional.empty();
 
@@ -98,6 +99,7 @@ final class Mastership implements AutoCloseable {
 
     /** Follows what was said. Blocks while a master starts or ends. */
     void look() {
+        reportDamage();
         if (part.isEmpty()) {
             // Who is a master already has a database, which must never make room for a new one.
             boolean becomes = isCalled() && !around.node().mayVote();
@@ -106,6 +108,19 @@ final class Mastership implements AutoCloseable {
             }
         } else if (calling == Calling.WORKER && around.node().master()) {
             standDown();
+        }
+    }
+
+    /**
+     * The others replace a damaged copy by themselves, but operators must hear of a failing disk.
+     */
+    private void reportDamage() {
+        Optional<String> now = store().flatMap(EtcdStore::damage);
+        if (!now.equals(damage)) {
+            damage = now;
+            trouble.accept(
+                    now.map(why -> "Its copy of the database is unusable: " + why).stream()
+                            .toList());
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.covey.master.api;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +33,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -210,13 +210,17 @@ final class ForwardTest {
         assertThat(root.get("/readyz").status()).isEqualTo(503);
     }
 
-@Test void aWriteWaitsForTheNextActiveMaster() {
-Caller root = start();
-cluster.depose();
-// The delay is the fault here: an election that takes a moment.
-CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m2"));
+    @Test
+    void aWriteWaitsForTheNextActiveMaster() {
+        Caller root = start();
+        cluster.depose();
+        // The delay is the fault here: an election that takes a moment.
+        CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)
+                .execute(() -> cluster.elect("m2"));
 
-assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201); }
+        assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201);
+    }
+
     @Test
     void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
         Caller root = start();

@@ -1,10 +1,10 @@
 package dev.covey.store.peer;
 
-import dev.covey.runtime.time.Clock;
-import dev.covey.runtime.net.RateLimiter;
 import dev.covey.model.Endpoint;
 import dev.covey.runtime.net.ConnectionLimiter;
+import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.time.Clock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,11 +26,12 @@ final class PeerListener implements Closeable {
 
     private final ConnectionLimiter handshakes = new ConnectionLimiter(128, 32);
     private final RateLimiter rate;
-private final ServerSocket server;
+    private final ServerSocket server;
     private final Tasks tasks;
 
     PeerListener(Endpoint address, Tasks tasks, Clock clock) throws IOException {
-        this.tasks = tasks; this.rate = RateLimiter.forConnections(clock);
+        this.tasks = tasks;
+        this.rate = RateLimiter.forConnections(clock);
         this.server = new ServerSocket(address.port(), 128, InetAddress.getByName(address.host()));
     }
 
@@ -47,7 +48,10 @@ private final ServerSocket server;
     private void accept(SSLContext tls, Consumer<PeerConnection> handler) {
         try {
             Socket socket = server.accept();
-if (!rate.tryAcquire(socket.getInetAddress(), 1)) { socket.close(); return; }
+            if (!rate.tryAcquire(socket.getInetAddress(), 1)) {
+                socket.close();
+                return;
+            }
             ConnectionLimiter.Permit permit = handshakes.admit(socket.getInetAddress(), socket);
             tasks.execute(
                     () ->
@@ -68,7 +72,9 @@ if (!rate.tryAcquire(socket.getInetAddress(), 1)) { socket.close(); return; }
                         PeerConnection.HANDSHAKE_TIMEOUT,
                         () -> PeerConnection.closeQuietly(socket));
         try {
-            PeerConnection peer = PeerConnection.accept(socket, tls); rate.refund(socket.getInetAddress(), 1); return Optional.of(peer);
+            PeerConnection peer = PeerConnection.accept(socket, tls);
+            rate.refund(socket.getInetAddress(), 1);
+            return Optional.of(peer);
         } catch (IOException e) {
             LOG.debug("refused {}: {}", socket.getInetAddress(), e.toString());
             PeerConnection.closeQuietly(socket);

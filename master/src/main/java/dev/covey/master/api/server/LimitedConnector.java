@@ -1,6 +1,5 @@
 package dev.covey.master.api.server;
 
-import dev.covey.kv.Event;
 import dev.covey.pki.tls.Peer;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.covey.master.api.server;
 
-import dev.covey.agent.balancer.haproxy.Configuration;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
