@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +98,8 @@ public final class KeySpace {
     /** Returns the first keys of a range in order; the limit is at least 1. */
     public List<KeyValue> list(KeyRange range, int limit) {
         if (range.isSingle()) {
-            return Stream.ofNullable(get(range.key())).toList();
+            KeyValue one = get(range.key());
+            return one == null ? List.of() : List.of(one);
         }
         List<KeyValue> found = new ArrayList<>();
         index.walk(

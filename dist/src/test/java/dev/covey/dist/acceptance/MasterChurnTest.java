@@ -34,6 +34,10 @@ final class MasterChurnTest {
 
     @Test
     void aDozenStepsEndWithALeaderAndLoseNothing() {
+        churn();
+    }
+
+    private static void churn() {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MasterChurnTest: -Dcovey.seed=" + seed);
         Machines.play(
@@ -47,7 +51,7 @@ final class MasterChurnTest {
     @RepeatedTest(17)
     @Tag("long")
     void hundredsOfSteps() {
-        aDozenStepsEndWithALeaderAndLoseNothing();
+        churn();
     }
 
     private static final class Churn {
@@ -158,8 +162,8 @@ final class MasterChurnTest {
                     3,
                     () -> {
                         Host asked =
-                                masters.stream()
-                                        .filter(host -> InProcessCli.canRun(host, "status"))
+                                processes.keySet().stream()
+                                        .filter(Churn::isActive)
                                         .findFirst()
                                         .orElseThrow();
                         JsonNode last = Machines.asked(asked, "operations").at("/items/0");

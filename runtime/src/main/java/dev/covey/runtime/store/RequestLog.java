@@ -24,12 +24,16 @@ public final class RequestLog {
         return Bytes.of(PREFIX + id.caller().length() + "/" + id.caller() + "/" + id.id());
     }
 
+    private static Bytes value(RequestId id) {
+        return Bytes.of(Long.toHexString(id.fingerprint()));
+    }
+
     /** Returns what became of a request; empty if it is certainly not applied. */
     static Optional<Outcome> outcome(KeySpace keys, RequestId id) {
         KeyValue row = keys.get(key(id));
         if (row != null) {
             return Optional.of(
-                    row.value().equals(remember(id).value())
+                    row.value().equals(value(id))
                             ? new Outcome.Done(row.modRevision(), true)
                             : new Outcome.Refused(new StoreRefusal.RequestIdReused(id)));
         }
@@ -53,7 +57,7 @@ public final class RequestLog {
     }
 
     static Txn.Write remember(RequestId id) {
-        return new Txn.Write(key(id), Bytes.of(Long.toHexString(id.fingerprint())));
+        return new Txn.Write(key(id), value(id));
     }
 
     static Txn.Write forgetUpTo(long revision) {

@@ -275,7 +275,7 @@ final class PeerLink implements AutoCloseable {
         tunnels.stream()
                 .filter(tunnel -> tunnel.idle().compareTo(tunnelLimit) >= 0)
                 .forEach(Tunnel::close);
-        for (Pooled idle : pool) {
+        for (Pooled idle : List.copyOf(pool)) {
             if (clock.since(idle.since()).compareTo(poolLimit) >= 0 && pool.remove(idle)) {
                 idle.connection().close();
             }
