@@ -96,9 +96,7 @@ final class EtcdQuorum implements Quorum {
         return local.leads()
                 && entry != null
                 && (node.equals(local.node())
-                        || (entry.getStarted()
-                                && peer.caughtUp()
-                                && peer.status().getMemberId() == entry.getId()));
+                        || (peer.caughtUp() && peer.status().getMemberId() == entry.getId()));
     }
 
     @Override

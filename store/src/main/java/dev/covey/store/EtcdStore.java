@@ -92,7 +92,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         supervisor = new EtcdSupervisor(local, peers, process, clock, ids);
         election = new FastElection(local, peers);
         reader = new LinearizableReader(local, tasks, clock);
-        leadership = new LeadershipTracker(local, reader, tasks);
+        leadership = new LeadershipTracker(local, peers, reader, tasks);
         quorum = new EtcdQuorum(local, peers, directory, leadership, tasks, clock);
     }
 
@@ -112,14 +112,17 @@ public final class EtcdStore implements Store, AutoCloseable {
                 && clock.since(since).compareTo(START_TIMEOUT) < 0) {
             Tasks.pause(UNSETTLED_POLL);
         }
-        String damage = local.status().getDamage();
+        String damage =
+                new StoreDirectory(local.config.directory()).hasData()
+                        ? local.status().getDamage()
+                        : "its files are missing";
         if (!damage.isEmpty()
                 && !local.record.knowsPeers()
-                && local.config.mode() == StoreConfig.Mode.FOUNDER) {
+                && local.config.mode() == StoreConfig.Mode.ONLY_MASTER) {
             throw new ProblemException(
                     new Problem.Failed(
                             "store_damaged",
-                            "Expected a sound database in %s, but: %s. This is its only copy; see 'covey backup restore --help'."
+                            "Expected a sound database in %s, but: %s. This is its only copy. Put the files back, or see 'covey backup restore --help'."
                                     .formatted(local.config.directory(), damage)));
         }
         try {
@@ -148,11 +151,12 @@ public final class EtcdStore implements Store, AutoCloseable {
         if (local.leads() && local.config.mode() == StoreConfig.Mode.WITNESS) {
             quorum.successor().ifPresent(quorum::transferLeadership);
         }
-        if (leadership
-                .standing()
-                .leader()
-                .filter(node -> !peers.state(node).isDown())
-                .isPresent()) {
+        if (local.leader().isPresent()
+                && leadership
+                        .standing()
+                        .leader()
+                        .filter(node -> !peers.state(node).isDown())
+                        .isPresent()) {
             settledAt = now;
             return POLL;
         }

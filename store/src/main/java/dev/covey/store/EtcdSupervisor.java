@@ -12,9 +12,7 @@ import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +27,7 @@ final class EtcdSupervisor {
     private static final Backoff RESTART =
             new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
-    private static final Duration HUNG_AFTER = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int CRASHES_UNTIL_DAMAGED = 4;
     private static final long MIN_FREE_BYTES = 32 << 20;
 
@@ -67,11 +65,7 @@ final class EtcdSupervisor {
 
     void step() {
         process.trimLog();
-        Optional<MemberStatus> leader =
-                peers.connected().entrySet().stream()
-                        .filter(peer -> peer.getValue().getLeader().equals(peer.getKey()))
-                        .map(Map.Entry::getValue)
-                        .max(Comparator.comparingLong(MemberStatus::getTerm));
+        Optional<MemberStatus> leader = peers.leader();
         leader.ifPresent(this::followAdmission);
         String damage = local.record.membership().damage();
         if (!damage.isEmpty()) {
@@ -177,8 +171,12 @@ final class EtcdSupervisor {
 
     private void superviseRunning() {
         if (!local.status().getRunning()) {
-            if (clock.since(answeredAt).compareTo(HUNG_AFTER) > 0) {
-                LOG.warn("etcd has not answered for {} s and starts again", HUNG_AFTER.toSeconds());
+            Duration limit =
+                    answeredAt == startedAt
+                            ? START_TIMEOUT
+                            : local.record.electionTimeout().multipliedBy(10);
+            if (clock.since(answeredAt).compareTo(limit) > 0) {
+                LOG.warn("etcd has not answered for {} s and starts again", limit.toSeconds());
                 stop();
             }
             return;

@@ -8,6 +8,8 @@ import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.store.Standings;
 import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.task.Tasks;
+import dev.covey.store.peer.PeerNetwork;
+import dev.covey.store.proto.MemberStatus;
 import dev.covey.store.proto.Rpc;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 final class LeadershipTracker implements Leadership {
 
     private final LocalMember local;
+    private final PeerNetwork peers;
     private final LinearizableReader reader;
     private final Tasks tasks;
     private final Standings standings;
@@ -28,8 +31,10 @@ final class LeadershipTracker implements Leadership {
     private volatile Standing standing = Standing.NONE;
     private CompletableFuture<?> claiming = CompletableFuture.completedFuture(true);
 
-    LeadershipTracker(LocalMember local, LinearizableReader reader, Tasks tasks) {
+    LeadershipTracker(
+            LocalMember local, PeerNetwork peers, LinearizableReader reader, Tasks tasks) {
         this.local = local;
+        this.peers = peers;
         this.reader = reader;
         this.tasks = tasks;
         this.standings = new Standings(this::standing, tasks);
@@ -55,6 +60,10 @@ final class LeadershipTracker implements Leadership {
                                 node ->
                                         local.leader().equals(Optional.of(node))
                                                 && (!leads || held.isPresent()));
+        if (local.leader().isEmpty()) {
+            // A master whose own etcd is down or being replaced can still forward requests.
+            active = peers.leader().filter(peer -> !peer.getWitness()).map(MemberStatus::getLeader);
+        }
         Standing next = new Standing(role(), held.map(LeaderClaim::epoch), active);
         if (!next.equals(standing)) {
             standing = next;

@@ -25,12 +25,16 @@ final class ReplicaChecker {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecker.class);
     private static final Duration SCRUB_INTERVAL = Duration.ofHours(1);
+    private static final int CHECKS_TO_BE_SURE = 3;
 
     private final LocalMember local;
     private final PeerNetwork peers;
     private final Quorum quorum;
     private final Clock clock;
     private int duplicateSightings;
+    private long applied;
+    private int idleChecks;
+    private int mismatches;
     private long scrubbedAt;
 
     ReplicaChecker(LocalMember local, PeerNetwork peers, Quorum quorum, Clock clock) {
@@ -45,13 +49,7 @@ final class ReplicaChecker {
     Optional<Problem> check() {
         MemberStatus own = local.status();
         Map<String, MemberStatus> others = peers.connected();
-        List<PeerObservation> seen =
-                others.values().stream()
-                        .flatMap(
-                                peer ->
-                                        Stream.ofNullable(
-                                                peer.getObservationsMap().get(local.node())))
-                        .toList();
+        List<PeerObservation> seen = others.values().stream().flatMap(this::observation).toList();
         if (seen.stream()
                 .anyMatch(
                         as ->
@@ -83,22 +81,42 @@ final class ReplicaChecker {
                 : Optional.empty();
     }
 
+    private Stream<PeerObservation> observation(MemberStatus peer) {
+        return Stream.ofNullable(peer.getObservationsMap().get(local.node()));
+    }
+
+    /** Returns whether a majority of the voters agrees on other content than this member has. */
     private boolean isOutvoted(MemberStatus own, Map<String, MemberStatus> others) {
+        idleChecks = own.getRunning() && own.getApplied() == applied ? idleChecks + 1 : 0;
+        applied = own.getApplied();
         List<String> voters = local.voters();
         Map<Long, Long> votes =
                 voters.stream()
                         .flatMap(node -> Stream.ofNullable(others.get(node)))
-                        .filter(
-                                peer ->
-                                        peer.getRevision() == own.getRevision()
-                                                && peer.getHash() != own.getHash())
+                        .filter(peer -> differs(own, peer))
                         .collect(
                                 Collectors.groupingBy(
                                         MemberStatus::getHash, Collectors.counting()));
-        // One member's word against another's does not say which of them is damaged.
-        return own.getRevision() > 0
-                && votes.values().stream()
-                        .anyMatch(count -> count > Math.max(1, voters.size() / 2));
+        boolean outvoted = votes.values().stream().anyMatch(count -> count > voters.size() / 2);
+        mismatches = outvoted ? mismatches + 1 : 0;
+        return mismatches >= CHECKS_TO_BE_SURE;
+    }
+
+    /**
+     * The same log index must give the same revision. It does not if the only voter was rolled back
+     * and has written other entries in the same term, which Raft cannot notice. A report's index
+     * and revision are read at different times, so this counts only while nothing is written.
+     */
+    private boolean differs(MemberStatus own, MemberStatus peer) {
+        boolean comparable =
+                peer.getRevision() == own.getRevision()
+                        || (idleChecks > 0
+                                && peer.getRunning()
+                                && peer.getApplied() == own.getApplied());
+        return comparable
+                && own.getRevision() > 0
+                && peer.getRevision() > 0
+                && peer.getHash() != own.getHash();
     }
 
     /** Reads the file again, so that damage shows while the other members can still repair it. */

@@ -28,6 +28,8 @@ public record StoreConfig(
     public enum Mode {
         /** A master that creates the database if its directory is empty. */
         FOUNDER,
+        /** A master that nobody could give a new copy: it refuses to start without a sound one. */
+        ONLY_MASTER,
         /** A master that waits to be admitted if its directory is empty. */
         MASTER,
         /** Holds a copy and votes, but never becomes the active master. */

@@ -122,9 +122,14 @@ class DamageTest {
             TestMember a = cluster.member("a");
             cluster.write("k", "precious");
             a.stop();
+            a.mode = StoreConfig.Mode.ONLY_MASTER;
             inDirectory(a, FLIP);
             assertThatThrownBy(a::start)
                     .hasMessageContainingAll("'k'", "checksum", "backup restore");
+
+            a.stop();
+            inDirectory(a, "rm -r ./*");
+            assertThatThrownBy(a::start).hasMessageContaining("missing");
         }
     }
 
@@ -175,6 +180,41 @@ class DamageTest {
             View view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);
             assertThat(view.list("")).hasSize(1).isEqualTo(a.store().view().list(""));
+        }
+    }
+
+    @Test
+    void aLearnerDoesNotDivergeFromAVoterThatWasRolledBackUnnoticed() {
+        try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
+            TestMember a = cluster.member("a");
+            TestMember b = cluster.add("b", StoreConfig.Mode.MASTER).start();
+            cluster.admit("b");
+            a.stop();
+            inDirectory(a, "cp -a . ../old");
+            a.start();
+            cluster.write("only-before", "1");
+            View _ = cluster.confirmed("b");
+            b.stop();
+            a.stop();
+            inDirectory(a, "rm -r ./* && cp -a ../old/. .");
+            a.start();
+            long seen = new MemberRecord(b.directory.root(), TIMEOUT).watermark();
+            until(
+                    "a has passed its old watermark",
+                    () -> {
+                        cluster.write("after", "1");
+                        return new MemberRecord(a.directory.root(), TIMEOUT).watermark()
+                                > seen + 30;
+                    });
+
+            b.start();
+
+            until(
+                    "b has what a has",
+                    () -> {
+                        cluster.change(quorum -> quorum.addLearner("b"));
+                        return b.store().view().list("").equals(a.store().view().list(""));
+                    });
         }
     }
 }

@@ -181,6 +181,9 @@ class RestartTest {
                 }
                 until("b says why", () -> b.store().trouble().orElse("").contains("is full"));
                 cluster.write("k", "without b");
+                until(
+                        "b can forward",
+                        () -> b.store().leadership().standing().leader().isPresent());
 
                 Files.delete(disk.resolve("filler"));
 

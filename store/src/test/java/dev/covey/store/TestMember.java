@@ -27,7 +27,7 @@ final class TestMember implements PeerDirectory {
     final StoreDirectory directory;
     final Endpoint address;
     private final TestCluster cluster;
-    private final StoreConfig.Mode mode;
+    StoreConfig.Mode mode;
     private final SSLContext tls;
     private volatile @Nullable EtcdStore store;
 

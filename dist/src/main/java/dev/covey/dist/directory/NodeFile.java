@@ -16,7 +16,7 @@ import java.util.Set;
  *
  * @param listen address to listen on, such as {@code 0.0.0.0}
  * @param certificate PEM file for the console's port; absent for one of the cluster's own
- * @param founder true on the node that created the cluster: it may start a database of its own
+ * @param founder true until the node that creates a cluster has written the first rows
  */
 public record NodeFile(
         String clusterId,

@@ -121,7 +121,14 @@ final class Diagnosis {
 
     /** A standby shows the stored state, which does not know of a voter that has just gone. */
     private void noteMissingVote(ObjectNode status) {
-        Optional<String> missing = seen.voters().stream().filter(id -> !seen.runs(id)).findFirst();
+        Optional<String> missing =
+                seen.voters().stream()
+                        .filter(
+                                id ->
+                                        !seen.runs(id)
+                                                && QuorumVerdict.reached(seen)
+                                                        < seen.voters().size())
+                        .findFirst();
         if (missing.isPresent() && status.path("state").asString("").equals("Active")) {
             status.put("state", "Degraded")
                     .put("why", "The vote of '%s' is missing.".formatted(seen.name(missing.get())));

@@ -4,7 +4,9 @@ import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.Parted;
 import dev.covey.dist.contact.Reach;
 import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
+import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
 import java.time.Duration;
@@ -34,6 +36,20 @@ final class EpochWatch implements Runnable {
     /** Looks at once and again until the node's tasks end. */
     static void start(Surroundings around, EtcdStore store, Consumer<Problem> end) {
         around.tasks().every(LOOK, new EpochWatch(around, store, end));
+    }
+
+    /** The only voter needs nobody to accept writes, so it asks its learners before it serves. */
+    static void checkBeforeServing(Surroundings around, EtcdStore store) {
+        QuorumView group = store.quorum().view();
+        if (group.members().size() > 1 && group.without(group.self()).voters().isEmpty()) {
+            new EpochWatch(
+                            around,
+                            store,
+                            why -> {
+                                throw new ProblemException(why);
+                            })
+                    .run();
+        }
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.store.EtcdStore;
 import java.time.Duration;
-import java.util.List;
 
 /** Fills the database of a new cluster, once. Blocks. */
 final class Founder {
@@ -27,12 +26,15 @@ final class Founder {
     }
 
     /**
-     * On the node that founds the cluster: waits until the database is filled. Where others have
-     * joined, it is: then it may only be that no majority of them is there to say so.
+     * On the node that founds the cluster: waits until the database is filled. From then on the
+     * node is no founder, so that it never replaces a lost database by an empty one.
      */
     void foundOnce() {
+        if (!around.node().founder()) {
+            return;
+        }
         long since = around.clock().nanos();
-        while (around.node().founder() && isAlone() && !founded()) {
+        while (!founded()) {
             if (around.clock().since(since).compareTo(PATIENCE) > 0) {
                 throw new ProblemException(
                         new Problem.Failed(
@@ -46,14 +48,7 @@ final class Founder {
             }
             Tasks.pause(LOOK_AGAIN);
         }
-    }
-
-    private boolean isAlone() {
-        String self = around.node().nodeId();
-        return store.quorum().view().members().stream()
-                .map(m -> m.node())
-                .toList()
-                .equals(List.of(self));
+        around.directory().write(around.node().with(around.node().roles()));
     }
 
     private boolean founded() {

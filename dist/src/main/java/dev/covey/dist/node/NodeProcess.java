@@ -6,6 +6,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.store.Standing;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
@@ -89,7 +90,8 @@ final class NodeProcess implements RunningNode {
     }
 
     private static boolean led(EtcdStore store) {
-        return store.leadership().standing().leader().isPresent();
+        Standing standing = store.leadership().standing();
+        return standing.role() != Standing.Role.NONE && standing.leader().isPresent();
     }
 
     private String missing() {

@@ -63,17 +63,20 @@ final class StorePart implements MemberPart {
         try (Closing closing = new Closing()) {
             store = closing.add(new EtcdStore(config, new Peers(), around.clock(), around.ids()));
             store.start();
+            EpochWatch.checkBeforeServing(around, store);
             closing.keep();
         }
     }
 
-    /** A founder that has lost its files must not begin a second database beside other masters. */
     private StoreConfig.Mode mode(NodeFile node) {
         if (node.witness()) {
             return StoreConfig.Mode.WITNESS;
         }
+        if (node.founder()) {
+            return StoreConfig.Mode.FOUNDER;
+        }
         boolean alone = listed.newerThan(0).stream().allMatch(node.nodeId()::equals);
-        return node.founder() && alone ? StoreConfig.Mode.FOUNDER : StoreConfig.Mode.MASTER;
+        return alone ? StoreConfig.Mode.ONLY_MASTER : StoreConfig.Mode.MASTER;
     }
 
     private boolean isVouchedFor(String node) {

@@ -112,7 +112,13 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         + own.changedAt()
                                 .map(at -> " (" + at.truncatedTo(ChronoUnit.SECONDS) + ")")
                                 .orElse("");
-        boolean inEveryMajority = own.voters().contains(node.nodeId()) && own.voters().size() <= 2;
+        if (own.voters().isEmpty()) {
+            return "Can be lost: all " + changes + ". The log of this master was not readable.";
+        }
+        boolean inEveryMajority =
+                behind().isEmpty()
+                        && own.voters().contains(node.nodeId())
+                        && own.voters().size() <= 2;
         return inEveryMajority
                 ? "Can be lost: nothing, because every change needed this master. Only if this"
                         + " directory is an older copy: the "
@@ -156,7 +162,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         .filter(other -> own.voters().contains(other.candidate().id()))
                         .map(other -> "'" + other.candidate().name() + "'")
                         .toList();
-        return !there.isEmpty() && there.size() + self > members / 2
+        return members > 1 && there.size() + self > members / 2
                 ? Optional.of(
                         conflict(
                                 "quorum_possible",

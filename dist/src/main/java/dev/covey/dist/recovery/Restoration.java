@@ -91,7 +91,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                 plan.listen(),
                 plan.certificate().map(file -> file.toAbsolutePath().toString()),
                 plan.certificateKey().map(file -> file.toAbsolutePath().toString()),
-                true);
+                false);
     }
 
     private P256Key identity(Archive archive, NodeFile node) {

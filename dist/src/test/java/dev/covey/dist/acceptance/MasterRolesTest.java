@@ -87,7 +87,10 @@ final class MasterRolesTest {
             assertThat(one.exitOf(SHORT, "ls %s/pki/ca.key %1$s/pki/seal.key".formatted(DATA)))
                     .isNotZero();
             until("and is there as one", () -> nodes(two) == 3);
-            assertThat(machines.covey(two, "masters")).doesNotContain("one ");
+            until(
+                    "of the two others one votes",
+                    () -> masters().contains("learner") && voters(two) == 1);
+            assertThat(masters()).doesNotContain("one ");
 
             returnsThoughKilled();
             aWorkerStandsIn();

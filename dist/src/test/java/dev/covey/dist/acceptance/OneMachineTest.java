@@ -166,7 +166,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void aFullDiskIsSaidAtTheNextStartAndNothingIsLost() {
+    void aFullDiskOrALostDatabaseIsSaidAtTheNextStartAndNothingIsLost() {
         host.run("mount -t tmpfs -o size=400m small /mnt");
         String here = " --data-dir /mnt/covey";
         host.run(SOON, covey + "create full --service" + here);
@@ -180,7 +180,12 @@ final class OneMachineTest {
                 .contains("Expected 16 MiB of free space", "exit=4")
                 .doesNotContain("\tat ");
 
-        host.run("rm /mnt/fill");
+        host.run("rm /mnt/fill; mv /mnt/covey/store /mnt/away");
+        assertThat(host.tried(SOON, covey + "server" + here))
+                .as("it founds no empty cluster")
+                .contains("its files are missing", "backup restore");
+
+        host.run("rm -r /mnt/covey/store; mv /mnt/away /mnt/covey/store");
         host.run(SOON, covey + "up --service" + here);
         assertThat(host.run(SOON, covey + "status" + here)).contains("full");
     }

@@ -101,7 +101,7 @@ public final class EtcdClient implements AutoCloseable {
         return MemberEntry.newBuilder()
                 .setId(member.getId())
                 .setLearner(member.getLearner())
-                .setStarted(!member.getName().isEmpty())
+                .setStarted(!member.getName().isEmpty() || !member.getLearner())
                 .build();
     }
 

@@ -52,6 +52,7 @@ final class PeerLink implements AutoCloseable {
     private volatile PeerState state = PeerState.UNKNOWN;
     private volatile @Nullable Session session;
     private long committedAtLastPoll = Long.MAX_VALUE;
+    private long revisionAtLastPoll;
     private String lastError = "";
 
     private record Pooled(PeerConnection connection, long since) {}
@@ -103,6 +104,7 @@ final class PeerLink implements AutoCloseable {
             current.connection().send(own);
             record(current.connection().receive());
             committedAtLastPoll = own.getCommitted();
+            revisionAtLastPoll = own.getRevision();
             closeIdle(TUNNEL_IDLE.plus(network.timeout()), POOL_IDLE);
             return POLL;
         } catch (IOException e) {
@@ -168,7 +170,7 @@ final class PeerLink implements AutoCloseable {
         boolean healthy = status.getRunning() && !rolledBack;
         boolean caughtUp =
                 healthy
-                        && status.getRevision() > 0
+                        && status.getRevision() >= Math.max(1, revisionAtLastPoll)
                         && !status.getLeader().isEmpty()
                         && committedAtLastPoll - status.getApplied() <= MAX_LAG_ENTRIES;
         lastError = "";

@@ -144,6 +144,14 @@ public final class PeerNetwork implements AutoCloseable {
         return all;
     }
 
+    /** Returns the report of the peer that says it leads, in the highest term. */
+    public Optional<MemberStatus> leader() {
+        return connected().entrySet().stream()
+                .filter(peer -> peer.getValue().getLeader().equals(peer.getKey()))
+                .map(Map.Entry::getValue)
+                .max(Comparator.comparingLong(MemberStatus::getTerm));
+    }
+
     /** Returns whether etcd's connections to a member get through. */
     public boolean isOpen(String node) {
         PeerLink link = links.get(node);
