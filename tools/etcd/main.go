@@ -10,8 +10,10 @@ import (
 	"fmt"
 	"log"
 	"net/url"
+	"os"
 	"strings"
 
+	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/version"
 	"go.etcd.io/etcd/etcdutl/v3/snapshot"
 	"go.etcd.io/etcd/server/v3/embed"
@@ -37,7 +39,10 @@ func main() {
 	wal.SegmentSizeBytes = 8 << 20
 	switch flag.Arg(0) {
 	case "serve":
-		finishRemoval(*dataDir)
+		if wal.Exist(datadir.ToWALDir(*dataDir)) {
+			finishRemoval(*dataDir)
+			trimDatabase(datadir.ToBackendFileName(*dataDir))
+		}
 		serve(config())
 	case "commit-index":
 		fmt.Println(commitIndex(*dataDir))
@@ -88,6 +93,15 @@ func initialCluster(members string) string {
 		entries = append(entries, member+"="+peerURL(member).String())
 	}
 	return strings.Join(entries, ",")
+}
+
+// trimDatabase cuts the file to its used size, which is also what a snapshot holds. It grows 16 MiB
+// ahead of need, and etcd would read all of those zeros into memory when it starts.
+func trimDatabase(path string) {
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true})
+	check(err)
+	check(db.View(func(tx *bbolt.Tx) error { return os.Truncate(path, tx.Size()) }))
+	check(db.Close())
 }
 
 // restore is "etcdutl snapshot restore" for a cluster of one member.

@@ -36,9 +36,6 @@ func commitLog(dir string) uint64 {
 // soon as it learns of the commit; if this one missed the commit, it would wait for that vote for
 // ever. Committing alone is safe: with two voters, nothing commits that is not in this log.
 func finishRemoval(dir string) {
-	if !wal.Exist(datadir.ToWALDir(dir)) {
-		return
-	}
 	voters, applied := readVoters(dir)
 	if len(voters) != 2 {
 		return

@@ -46,6 +46,7 @@ class DamageTest {
                 // it.
                 "LC_ALL=C sed -i s/precious./precious!/g etcd/member/snap/db",
                 "rm -r ./*",
+                "truncate -s 9000 etcd/member/snap/db",
                 "head -c 9000 /dev/urandom >etcd/member/snap/db"
             })
     void aDamagedMinorityIsReplacedAndLosesNothing(String damage) {
