@@ -120,8 +120,8 @@ build_all() {
     ln -sf "$etcd" "$root/dist/target/app/bin/covey-etcd"
     publish
     add_xray
-    # The caches for nodes take too long to make after each change; installed programs have them.
-    "$app/bin/covey-warm" cli >/dev/null 2>&1 </dev/null 9>&-
+    # The class caches halve a master's start. The one for workers would take as long again.
+    "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 9>&-
     printf 'digest=%q\njdk=%q\napp=%q\n' "$now" "$jdk" "$app" >"$state.new.text"
     touch -r "$state.new" "$state.new.text" && mv "$state.new.text" "$state"
 }

@@ -88,13 +88,13 @@ final class Program {
         this.log = log;
     }
 
-    /** Copies the program that the property {@code covey.app} names, without caches for nodes. */
+    /** Copies the program that the property {@code covey.app} names, with a checkout's caches. */
     static Program copy(Path directory) {
         Path from = Path.of(System.getProperty("covey.app"));
         Program copy = new Program(directory.resolve("app"), directory.resolve("log.txt"));
         copy.run(List.of("cp", "-a", from.toString(), copy.home.toString()));
         copy.run(List.of("rm", "-rf", copy.home.resolve("cache").toString()));
-        copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "cli"));
+        copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "server"));
         return copy;
     }
 
