@@ -278,10 +278,14 @@ public final class EtcdStore implements Store, AutoCloseable {
 
     /** If this member leads, lets another master take over, to prepare a shutdown. Blocks. */
     public void resign() {
+        Optional<String> successor = quorum.successor();
+        if (successor.isEmpty()) {
+            return;
+        }
         try {
-            quorum.successor()
-                    .ifPresent(
-                            node -> quorum.transferLeadership(node).toCompletableFuture().join());
+            quorum.transferLeadership(successor.get()).toCompletableFuture().join();
+            // Standbys forward requests here until their next poll.
+            Tasks.pause(POLL.multipliedBy(2));
         } catch (CompletionException e) {
             LOG.info("no other master took over: {}", e.getMessage());
         }

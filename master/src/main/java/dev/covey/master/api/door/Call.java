@@ -38,6 +38,11 @@ public record Call(
         return id;
     }
 
+    /** Whether the caller has allowed a repetition. A command in an instance would run twice. */
+    boolean isRepeatable() {
+        return request.header(REQUEST_ID).isPresent() && !request.target().path().endsWith(":exec");
+    }
+
     /** Who asks. */
     public Caller caller() {
         return known.orElseThrow();

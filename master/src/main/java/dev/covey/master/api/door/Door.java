@@ -116,7 +116,7 @@ public final class Door implements Function<Request, Response> {
         return endpoint.reach() == Reach.LIVE
                 ? attempt.get().orElseGet(() -> endpoint.handler().handle(call))
                 : new FailoverRetry(elsewhere.leadership(), Clock.system())
-                        .run(attempt)
+                        .run(call.isRepeatable(), attempt)
                         .orElseThrow(Door::noActiveMaster);
     }
 

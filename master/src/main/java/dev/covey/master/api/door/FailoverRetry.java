@@ -2,6 +2,7 @@ package dev.covey.master.api.door;
 
 import dev.covey.master.api.http.Problems;
 import dev.covey.master.api.http.Response;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.Leadership;
 import dev.covey.runtime.store.Standing;
@@ -12,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Holds a write while the active master changes, so that a client sees a pause and no error. It
- * repeats only what was refused with "nothing was done". Thread-safe; blocks.
+ * Holds a write while the active master changes, so that a client sees a pause and no error.
+ * Thread-safe; blocks.
  */
 record FailoverRetry(Leadership leadership, Clock clock) {
 
@@ -21,8 +22,28 @@ record FailoverRetry(Leadership leadership, Clock clock) {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int UNAVAILABLE = 503;
 
-    /** Runs an attempt, which is empty if it reached no active master, until one counts. */
-    Optional<Response> run(Supplier<Optional<Response>> attempt) {
+    /**
+     * Runs an attempt, which is empty if it reached no active master. If a forwarded request loses
+     * its answer and is repeatable, this sends it once more under its id. Only a success then
+     * replaces the unknown outcome: a refusal may be the effect of the first attempt.
+     */
+    Optional<Response> run(boolean repeatable, Supplier<Optional<Response>> attempt) {
+        boolean forwards = !leadership.standing().isActive();
+        try {
+            return untilAvailable(attempt);
+        } catch (ProblemException unknown) {
+            if (!repeatable || !forwards) {
+                throw unknown;
+            }
+            return Optional.of(
+                    untilAvailable(attempt)
+                            .filter(response -> response.status() < 300)
+                            .orElseThrow(() -> unknown));
+        }
+    }
+
+    /** Repeats what was refused with "nothing was done". Throws only for an unknown outcome. */
+    private Optional<Response> untilAvailable(Supplier<Optional<Response>> attempt) {
         long since = clock.nanos();
         while (true) {
             Standing before = leadership.standing();
@@ -43,6 +64,9 @@ record FailoverRetry(Leadership leadership, Clock clock) {
         try {
             return attempt.get();
         } catch (ProblemException e) {
+            if (e.problem() instanceof Problem.Unknown) {
+                throw e;
+            }
             return Optional.of(Problems.response(e.problem()));
         }
     }

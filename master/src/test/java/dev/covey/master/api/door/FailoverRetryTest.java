@@ -1,0 +1,48 @@
+package dev.covey.master.api.door;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.master.api.http.Response;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.memory.MemoryCluster;
+import dev.covey.runtime.time.Clock;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class FailoverRetryTest {
+
+    private final FailoverRetry standby =
+            new FailoverRetry(MemoryCluster.of("m1").store("m1"), Clock.system());
+    private int attempts;
+
+    /** The first answer is lost, the second attempt finds no master, the third gets a status. */
+    private Optional<Response> run(boolean repeatable, int status) {
+        return standby.run(
+                repeatable,
+                () ->
+                        switch (++attempts) {
+                            case 1 -> throw new ProblemException(new Problem.Unknown("id"));
+                            case 2 -> Optional.empty();
+                            default -> Optional.of(Response.json(status, Json.object()));
+                        });
+    }
+
+    @Test
+    void aLostAnswerIsFetchedFromTheNextMaster() {
+        assertThat(run(true, 201).map(Response::status)).contains(201);
+    }
+
+    @Test
+    void aRefusalAfterALostAnswerLeavesTheOutcomeUnknown() {
+        assertThatThrownBy(() -> run(true, 404)).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void aRequestWithoutAnIdIsSentOnce() {
+        assertThatThrownBy(() -> run(false, 201)).isInstanceOf(ProblemException.class);
+        assertThat(attempts).isOne();
+    }
+}
