@@ -38,9 +38,11 @@ public record Call(
         return id;
     }
 
-    /** Whether the caller has allowed a repetition. A command in an instance would run twice. */
+    /** Whether its id makes a repetition safe. The database does not record what instances run. */
     boolean isRepeatable() {
-        return request.header(REQUEST_ID).isPresent() && !request.target().path().endsWith(":exec");
+        return request.header(REQUEST_ID).isPresent()
+                && !String.join("/", request.target().segments())
+                        .matches(".*/instances/[^/]+(:restart|/commands.*)");
     }
 
     /** Who asks. */

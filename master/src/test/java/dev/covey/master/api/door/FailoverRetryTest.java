@@ -3,13 +3,22 @@ package dev.covey.master.api.door;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.Peer;
+import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.Target;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.time.Clock;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class FailoverRetryTest {
@@ -44,5 +53,26 @@ final class FailoverRetryTest {
     void aRequestWithoutAnIdIsSentOnce() {
         assertThatThrownBy(() -> run(false, 201)).isInstanceOf(ProblemException.class);
         assertThat(attempts).isOne();
+    }
+
+    @Test
+    void whatRunsInAnInstanceIsNeverRepeated() {
+        assertThat(
+                        Stream.of("/commands", "/commands/7", ":restart", "/snapshots", "")
+                                .filter(FailoverRetryTest::isRepeatable))
+                .containsExactly("/snapshots", "");
+    }
+
+    private static boolean isRepeatable(String suffix) {
+        Target target = Target.parse("/v1/clusters/self/instances/web" + suffix, "");
+        Peer peer = new Peer(InetAddress.getLoopbackAddress(), List.of());
+        Request request =
+                new Request(
+                        Method.POST,
+                        target,
+                        _ -> Optional.of("id"),
+                        InputStream::nullInputStream,
+                        peer);
+        return new Call(request, Map.of(), Optional.empty(), "id").isRepeatable();
     }
 }
