@@ -1,5 +1,6 @@
 package dev.covey.store;
 
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
@@ -14,7 +15,6 @@ import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.Mirror;
-import dev.covey.store.etcd.SocketDirectory;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.Rpc;

@@ -1,12 +1,12 @@
 package dev.covey.store;
 
+import dev.covey.runtime.net.SocketDirectory;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Words;
 import dev.covey.store.etcd.EtcdClient;
-import dev.covey.store.etcd.SocketDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Gatherers;

@@ -1,5 +1,6 @@
 package dev.covey.store.etcd;
 
+import dev.covey.runtime.net.SocketDirectory;
 import com.google.protobuf.ByteString;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;

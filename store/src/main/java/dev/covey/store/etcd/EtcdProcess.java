@@ -1,5 +1,7 @@
 package dev.covey.store.etcd;
 
+import dev.covey.runtime.net.SocketDirectory;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.Tasks;
@@ -30,15 +32,7 @@ public final class EtcdProcess {
     private static final int KILLED_BY_SIGNAL = 128;
     private static final int MAX_REASON_LENGTH = 300;
 
-    /** systemd ends all processes of a service when it restarts it, but not those in a scope. */
-    private static final List<String> OWN_SCOPE =
-            List.of(
-                    "systemd-run",
-                    "--scope",
-                    "--quiet",
-                    "--collect",
-                    "--property=CPUWeight=500",
-                    "--property=IOWeight=500");
+
 
     private final Path program;
     private final StoreDirectory directory;
@@ -103,8 +97,7 @@ public final class EtcdProcess {
 
     /** Starts a member in a session of its own, so that it outlives this process. */
     public void start(String node, List<String> flags) {
-        List<String> launcher = new ArrayList<>(canUseScope() ? OWN_SCOPE : List.of());
-        launcher.add("setsid");
+        List<String> launcher = DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
         try {
             child =
                     builder(launcher, node, flags, "serve")
@@ -115,22 +108,7 @@ public final class EtcdProcess {
         }
     }
 
-    private static boolean canUseScope() {
-        if (!Files.isDirectory(Path.of("/run/systemd/system"))
-                || !"root".equals(System.getProperty("user.name"))) {
-            return false;
-        }
-        try {
-            return new ProcessBuilder(Stream.concat(OWN_SCOPE.stream(), Stream.of("true")).toList())
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        }
-    }
+
 
     /** Runs one of the program's offline commands and returns what it prints. */
     public String run(String node, List<String> flags, String command) {

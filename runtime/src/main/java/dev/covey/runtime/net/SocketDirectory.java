@@ -1,6 +1,6 @@
-package dev.covey.store.etcd;
+package dev.covey.runtime.net;
 
-import dev.covey.pki.secretfile.SecretFile;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
@@ -20,16 +20,18 @@ public final class SocketDirectory implements AutoCloseable {
 
     /** Creates the directory if necessary, and opens it. */
     public SocketDirectory(Path directory) {
-        SecretFile.ownDirectory(directory);
+        
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
-            handle = FileChannel.open(directory);
+            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+handle = FileChannel.open(directory);
             alias = descriptors.filter(fd -> isSame(fd, directory)).findFirst().orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static boolean isSame(Path link, Path directory) {
+    /** Returns whether a link leads to a file; false if either is missing. */
+public static boolean isSame(Path link, Path directory) {
         try {
             return Files.isSameFile(link, directory);
         } catch (IOException e) {

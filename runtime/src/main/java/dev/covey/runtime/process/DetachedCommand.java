@@ -1,0 +1,58 @@
+package dev.covey.runtime.process;
+
+import java.util.List;
+import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.util.concurrent.TimeUnit;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+
+/**
+ * Wraps a command so that it survives a restart or a kill of this process: it gets its own session
+ * and, where systemd runs, its own scope unit. Each wrapper replaces itself with the next, so the
+ * program keeps the process id that {@link ProcessBuilder#start} returns. Thread-safe; blocks.
+ */
+public final class DetachedCommand {
+    private static final long PROBE_TIMEOUT_SECONDS = 10;
+
+    /** The shell adds its process id, which makes the unit's name unique. */
+    private static final String IN_SCOPE = "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\" \"$@\"";
+
+    private DetachedCommand() {}
+
+    /**
+     * Returns the wrapped command.
+     *
+     * @param name the unit is called {@code covey-NAME-PID.scope}
+     * @param properties settings of the unit, such as {@code CPUWeight=500}
+     */
+    public static List<String> of(String name, List<String> command, String... properties) {
+        List<String> scope = new ArrayList<>(List.of("/bin/sh", "-c", IN_SCOPE, "covey-" + name));
+        Stream.of(properties).forEach(property -> scope.add("--property=" + property));
+        boolean systemd = Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
+        List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
+        wrapped.add("setsid");
+        wrapped.addAll(command);
+        return wrapped;
+    }
+
+    /** Returns whether a wrapper, such as {@code unshare -m}, can run a command on this machine. */
+    public static boolean works(List<String> wrapper) {
+        try {
+            Process probe = new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of("true")).toList())
+                .redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
+            try {
+                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS) && probe.exitValue() == 0;
+            } finally {
+                probe.destroyForcibly();
+            }
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
