@@ -37,6 +37,7 @@ export const createInbound: Handler = ({ world, body, query }) => {
     port,
     masquerade: body["masquerade"],
     blockTorrents: body["blockTorrents"] ?? false,
+    allowedNetworks: [],
     publicKey: base64url(world.chance, 43),
     shortIds: [hex(world.chance, 8)],
     status: { state: "Pending", why: "", observedGeneration: 0 },

@@ -179,6 +179,7 @@ export function addInbound(
       port: fields.port ?? 443,
       masquerade: fields.masquerade,
       blockTorrents: true,
+      allowedNetworks: [],
       publicKey: base64url(world.chance, 43),
       shortIds: [hex(world.chance, 8)],
       status: {

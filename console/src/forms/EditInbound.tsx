@@ -23,22 +23,25 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
     masquerade: item.masquerade,
     route: item.route || NO_ROUTE,
     blockTorrents: item.blockTorrents,
+    allowedNetworks: item.allowedNetworks.join(", "),
   }));
   const routes = useItems("routes").items;
   const [fields, set] = useFields(before);
   const [portError, setPortError] = useState<string>();
   const edit = useEdit("inbounds", item, paths.inbound(item.id), props.onClose);
   const { problem } = edit.action;
+  const networks = fields.allowedNetworks.split(/[\s,]+/).filter(Boolean);
   const reconnects = fields.port !== before.port || fields.masquerade !== before.masquerade;
 
   function submit(query = "") {
     const port = parsePort(fields.port);
     setPortError(port === undefined ? PORT_ERROR : undefined);
     if (port !== undefined) {
-      const { port: changedPort, route, ...rest } = changed(before, fields);
+      const { port: changedPort, route, allowedNetworks, ...rest } = changed(before, fields);
       edit.save(
         {
           ...rest,
+          ...(allowedNetworks === undefined ? {} : { allowedNetworks: networks }),
           ...(changedPort === undefined ? {} : { port }),
           ...(route === undefined ? {} : { route: route === NO_ROUTE ? "" : route }),
         },
@@ -53,7 +56,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       description={`Inbound on ${item.nodeName}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "port", "masquerade", "route"]}
+      fields={["name", "port", "masquerade", "route", "allowedNetworks"]}
       onSubmit={() => submit()}
       shown={isSiteProblem(problem)}
       onOverwrite={edit.overwrite}
@@ -96,6 +99,19 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
         checked={fields.blockTorrents}
         onChange={set("blockTorrents")}
       />
+      <TextField
+        label="Allowed private networks"
+        hint="Address ranges such as 10.20.0.0/16, separated by commas. Empty blocks all."
+        value={fields.allowedNetworks}
+        onChange={set("allowedNetworks")}
+        error={fieldError(problem, "allowedNetworks")}
+      />
+      {networks.length > 0 ? (
+        <Notice tone="warn">
+          Every user of this inbound can reach these networks on all ports, from behind your
+          firewall.
+        </Notice>
+      ) : null}
       {reconnects ? (
         <Notice tone="warn">
           A new port or site changes the link: {item.online.toLocaleString("en")} connected users

@@ -43,6 +43,7 @@ export function inbound(
     port: 443,
     masquerade: "example.org",
     blockTorrents: false,
+    allowedNetworks: [],
     publicKey: "k",
     shortIds: ["ab"],
     status: { state: "Active" },

@@ -12,6 +12,7 @@ export interface Inbound extends Meta {
   port: number;
   masquerade: string;
   blockTorrents: boolean;
+  allowedNetworks: string[];
   publicKey: string;
   shortIds: string[];
   status: { state: InboundState; why?: string; observedGeneration?: number };

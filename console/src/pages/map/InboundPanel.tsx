@@ -72,6 +72,7 @@ export function InboundPanel(props: { inbound: Inbound }) {
           <Fact name="Port">{inbound.port}</Fact>
           <Fact name="Masquerade site">{inbound.masquerade}</Fact>
           <Fact name="Torrents">{inbound.blockTorrents ? "Blocked" : "Allowed"}</Fact>
+          <Fact name="Private networks">{inbound.allowedNetworks.join(", ") || "Blocked"}</Fact>
           <Fact name="Short ids">
             <span className={styles["mono"]}>{inbound.shortIds.join(", ")}</span>
           </Fact>

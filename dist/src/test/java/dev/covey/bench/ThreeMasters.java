@@ -103,7 +103,7 @@ final class ThreeMasters implements AutoCloseable {
     @Override
     public void close() throws IOException {
         nodes.forEach(Program.Node::close);
-        homes.forEach(home -> new DataDirectory(home.data()).stopDatabase());
+        homes.forEach(home -> new DataDirectory(home.data()).stopDaemons());
         Directories.delete(directory);
     }
 }

@@ -16,7 +16,8 @@ public record HostAlert(Cause cause, String text) {
         MACHINE_PAUSED,
         DISK_SLOW,
         DISK_LOW,
-        DISK_FULL;
+        DISK_FULL,
+        CORE_RESTARTED;
 
         /** The stable word in events and on the wire, such as {@code disk_full}. */
         public String code() {
@@ -38,6 +39,7 @@ public record HostAlert(Cause cause, String text) {
             case MACHINE_PAUSED ->
                     "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the"
                             + " node.";
+            case CORE_RESTARTED -> "Apps reconnect by themselves.";
             case DISK_SLOW ->
                     "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";
             case DISK_LOW, DISK_FULL ->

@@ -12,6 +12,7 @@ import java.util.List;
  * @param privateKey sealed X25519 key of Reality
  * @param publicKey base64url, what clients are given
  * @param shortIds 1-8 Reality short ids, each 2-16 hexadecimal digits
+ * @param allowedNetworks at most 32 private address ranges (CIDR) that its users may reach
  */
 public record InboundSpec(
         String node,
@@ -22,7 +23,8 @@ public record InboundSpec(
         boolean blockTorrents,
         Sealed privateKey,
         String publicKey,
-        List<String> shortIds)
+        List<String> shortIds,
+        List<String> allowedNetworks)
         implements Spec {
 
     /** What is spoken. */
@@ -35,6 +37,8 @@ public record InboundSpec(
         if (!route.isEmpty()) {
             Check.id("route", route);
         }
+        allowedNetworks = allowedNetworks == null ? List.of() : List.copyOf(allowedNetworks);
+        Check.most("allowedNetworks", allowedNetworks.size(), 32);
         Check.port("port", port);
         Endpoint.parse("masquerade", masquerade, 443);
         Check.text("publicKey", publicKey, 43, 43);
@@ -61,6 +65,7 @@ public record InboundSpec(
                 blockTorrents,
                 privateKey,
                 publicKey,
-                shortIds);
+                shortIds,
+                allowedNetworks);
     }
 }

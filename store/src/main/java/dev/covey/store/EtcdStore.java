@@ -1,11 +1,11 @@
 package dev.covey.store;
 
-import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.quorum.Quorum;
 import dev.covey.runtime.store.Batch;
 import dev.covey.runtime.store.KeySpaceView;

@@ -1,6 +1,5 @@
 package dev.covey.store;
 
-import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
@@ -8,6 +7,7 @@ import dev.covey.kv.Txn;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.Transaction;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;

@@ -1,8 +1,8 @@
 package dev.covey.store;
 
-import dev.covey.runtime.net.SocketDirectory;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Words;

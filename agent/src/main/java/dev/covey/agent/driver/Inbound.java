@@ -1,5 +1,6 @@
 package dev.covey.agent.driver;
 
+import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.Check;
 import dev.covey.model.Endpoint;
 import dev.covey.pki.Digest;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param masquerade the site whose face it wears
  * @param privateKey X25519, base64url without padding
  * @param shortIds of Reality, hexadecimal
+ * @param egress not part of the {@link #shape}: it changes without a new listener
  */
 public record Inbound(
         String id,
@@ -21,7 +23,8 @@ public record Inbound(
         Endpoint masquerade,
         boolean blockTorrents,
         String privateKey,
-        List<String> shortIds) {
+        List<String> shortIds,
+        EgressPolicy egress) {
 
     private static final int SHAPE = 16;
 
@@ -49,7 +52,8 @@ public record Inbound(
                 new Endpoint(item.getMasqueradeHost(), item.getMasqueradePort()),
                 item.getBlockTorrents(),
                 item.getPrivateKey(),
-                item.getShortIdsList());
+                item.getShortIdsList(),
+                EgressPolicy.of(item.getEgress()));
     }
 
     /** A short word for everything in it that a core must know; differs where the inbound does. */

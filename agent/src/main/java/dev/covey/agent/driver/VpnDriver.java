@@ -1,5 +1,6 @@
 package dev.covey.agent.driver;
 
+import dev.covey.model.HostAlert;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,12 @@ public interface VpnDriver {
     /** What the core serves now, by inbound id. */
     Map<String, Served> served() throws DriverException;
 
+    /**
+     * Sets where the users of each inbound may connect. Call it with all inbounds, before opening
+     * them.
+     */
+    default void route(Collection<Inbound> inbounds) throws DriverException {}
+
     /** Opens an inbound, or replaces it; connections of an older shape of it live on. */
     void open(Inbound inbound, Map<Long, String> users) throws DriverException;
 
@@ -55,6 +62,11 @@ public interface VpnDriver {
 
     /** What the node's administrator should know. */
     List<String> warnings();
+
+    /** Returns recent incidents; the masters write an event for each. */
+    default List<HostAlert> alerts() {
+        return List.of();
+    }
 
     /**
      * Called when the core's state changed without a call: it died, or has something to warn of.

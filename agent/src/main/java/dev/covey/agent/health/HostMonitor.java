@@ -68,7 +68,7 @@ public final class HostMonitor implements AutoCloseable {
         List<HostAlert> before = alerts;
         alerts = Stream.concat(pauses.alert().stream(), disk.alerts().stream()).toList();
         if (!alerts.equals(before)) {
-            report.alerts(alerts);
+            report.alerts("host", alerts);
             alerts.stream()
                     .filter(alert -> !before.contains(alert))
                     .forEach(alert -> LOG.warn("{}", alert.text()));

@@ -1,20 +1,21 @@
 package dev.covey.agent.process;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.Map;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.task.Tasks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import dev.covey.runtime.process.DetachedCommand;
-import dev.covey.pki.secretfile.SecretFile;
-import java.util.List;
 import java.time.Duration;
-import dev.covey.runtime.task.Tasks;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Starts, finds and stops the processes of one long-running program.
@@ -48,12 +49,18 @@ public final class Daemon {
     }
 
     /** Stops every daemon whose directory is at most three levels below {@code parent}. */
-    public static void stopAll(Path parent) throws IOException {
+    public static void stopAll(Path parent) {
         if (!Files.isDirectory(parent)) {
             return;
         }
-        try (Stream<Path> found = Files.find(parent.toRealPath(), MAX_DEPTH, (path, _) -> Files.exists(path.resolve(LOG_FILE)))) {
+        try (Stream<Path> found =
+                Files.find(
+                        parent.toRealPath(),
+                        MAX_DEPTH,
+                        (path, _) -> Files.exists(path.resolve(LOG_FILE)))) {
             found.toList().forEach(path -> new Daemon("", path).stop());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -75,7 +82,8 @@ public final class Daemon {
      *
      * @param environment added to an environment that has only {@code PATH}
      */
-    public Process start(Path program, List<String> arguments, Map<String, String> environment) throws IOException {
+    public Process start(Path program, List<String> arguments, Map<String, String> environment)
+            throws IOException {
         SecretFile.ownDirectory(runDirectory());
         Files.deleteIfExists(log());
         Path executable = program.toRealPath();
@@ -85,11 +93,12 @@ public final class Daemon {
         }
         command.add(executable.toString());
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(DetachedCommand.of(name, command))
-            .directory(runDirectory().toFile())
-            .redirectInput(Path.of("/dev/null").toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log().toFile()));
+        ProcessBuilder builder =
+                new ProcessBuilder(DetachedCommand.of(name, command))
+                        .directory(runDirectory().toFile())
+                        .redirectInput(Path.of("/dev/null").toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(Redirect.appendTo(log().toFile()));
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
         builder.environment().putAll(environment);
@@ -104,7 +113,9 @@ public final class Daemon {
 
     /** Returns the running processes, including those that an earlier agent started. */
     public List<ProcessHandle> processes() {
-        return Files.isDirectory(runDirectory()) ? ProcessHandle.allProcesses().filter(this::runs).toList() : List.of();
+        return Files.isDirectory(runDirectory())
+                ? ProcessHandle.allProcesses().filter(this::runs).toList()
+                : List.of();
     }
 
     /**

@@ -1,20 +1,19 @@
 package dev.covey.agent.process;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import org.slf4j.LoggerFactory;
-import java.nio.file.Path;
-import dev.covey.runtime.process.DetachedCommand;
-import java.io.InputStream;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import dev.covey.pki.Digest;
-import org.slf4j.Logger;
-import java.nio.file.attribute.PosixFilePermissions;
+import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Confines a daemon with the tools of util-linux. Only root can do that. */
 final class DaemonSandbox {
@@ -25,6 +24,15 @@ final class DaemonSandbox {
     private static final int HIGH_UID_COUNT = 0x0ffe_0000;
     private static final int LOW_UIDS = 60_706;
     private static final int LOW_UID_COUNT = 478;
+
+    private static final List<String> UNSHARE = List.of("unshare", "--mount");
+    private static final List<String> SETPRIV =
+            List.of(
+                    "setpriv",
+                    "--no-new-privs",
+                    "--bounding-set=-all,+net_bind_service",
+                    "--inh-caps=-all,+net_bind_service",
+                    "--ambient-caps=-all,+net_bind_service");
 
     private final Path directory;
 
@@ -46,32 +54,35 @@ final class DaemonSandbox {
 
     /** Gives the daemon access to its directory and returns the words that precede the program. */
     List<String> prepare(Path program) throws IOException {
-        int uid = uid();
         Path run = directory.resolve("run");
+        if (!DetachedCommand.works(join(UNSHARE, SETPRIV))) {
+            // Typically a container. Another user could not pass through the data directory there.
+            LOG.warn("unshare or setpriv does not work here: {} runs as root", program);
+            Files.setAttribute(run, "unix:uid", 0);
+            return DetachedCommand.works(SETPRIV) ? SETPRIV : List.of();
+        }
+        int uid = uid();
         grantReading(directory, run, uid);
         Files.setAttribute(run, "unix:uid", uid);
-        List<String> words = new ArrayList<>();
-        String capabilities = "-all,+net_bind_service";
-        if (DetachedCommand.works(List.of("unshare", "--mount"))) {
-            words.addAll(List.of("unshare", "--mount", "/bin/sh", script().toString(), directory.toString(), program.toString()));
-            words.addAll(List.of("setpriv", "--reuid=" + uid, "--regid=" + uid, "--clear-groups"));
-        } else {
-            // Without the new root, another user could not pass through the data directory.
-            LOG.warn("mount namespaces are not available: {} runs as root without capabilities", program);
-            Files.setAttribute(run, "unix:uid", 0);
-            words.add("setpriv");
-        }
-        words.addAll(List.of("--no-new-privs", "--bounding-set=" + capabilities, "--inh-caps=" + capabilities, "--ambient-caps=" + capabilities));
-        return words;
+        List<String> newRoot =
+                List.of("/bin/sh", script().toString(), directory.toString(), program.toString());
+        List<String> newUser = List.of("--reuid=" + uid, "--regid=" + uid, "--clear-groups");
+        return join(join(UNSHARE, newRoot), join(SETPRIV, newUser));
+    }
+
+    private static List<String> join(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static void grantReading(Path path, Path except, int gid) throws IOException {
-        if (path.equals(except) || Files.isSymbolicLink(path)) {
+        boolean isDirectory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+        if (path.equals(except)
+                || !(isDirectory || Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))) {
             return;
         }
-        boolean isDirectory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(path, "unix:gid", gid);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(isDirectory ? "rwxr-x---" : "rw-r-----"));
+        Files.setPosixFilePermissions(
+                path, PosixFilePermissions.fromString(isDirectory ? "rwxr-x---" : "rw-r-----"));
         if (isDirectory) {
             try (Stream<Path> children = Files.list(path)) {
                 for (Path child : children.toList()) {

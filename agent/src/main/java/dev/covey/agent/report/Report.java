@@ -19,7 +19,7 @@ public final class Report {
 
     private final NavigableMap<String, ItemStatus> items = new TreeMap<>();
     private final Map<String, List<String>> warnings = new TreeMap<>();
-    private List<HostAlert> alerts = List.of();
+    private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
     private @Nullable Capacity capacity;
     private long seq;
     private long seen;
@@ -69,10 +69,13 @@ public final class Report {
         listener.run();
     }
 
-    /** Replaces the alerts about this machine. */
-    public void alerts(List<HostAlert> now) {
+    /** Replaces the alerts of one source. */
+    public void alerts(String source, List<HostAlert> now) {
         synchronized (this) {
-            alerts = List.copyOf(now);
+            if (now.equals(alerts.getOrDefault(source, List.of()))) {
+                return;
+            }
+            alerts.put(source, List.copyOf(now));
             seq++;
         }
         listener.run();
@@ -83,12 +86,14 @@ public final class Report {
         StatusReport.Builder report =
                 StatusReport.newBuilder().setSeq(seq).addAllItems(items.values());
         warnings.values().forEach(report::addAllWarnings);
-        alerts.forEach(
-                alert ->
-                        report.addAlerts(
-                                Alert.newBuilder()
-                                        .setKind(alert.cause().code())
-                                        .setText(alert.text())));
+        alerts.values().stream()
+                .flatMap(List::stream)
+                .forEach(
+                        alert ->
+                                report.addAlerts(
+                                        Alert.newBuilder()
+                                                .setKind(alert.cause().code())
+                                                .setText(alert.text())));
         if (capacity != null) {
             report.setCapacity(capacity);
         }

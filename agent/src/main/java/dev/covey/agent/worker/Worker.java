@@ -87,6 +87,7 @@ public final class Worker implements Loop.Step {
         }
         report.items(INBOUND, statuses);
         report.warnings("driver", driver.warnings());
+        report.alerts("driver", driver.alerts());
         return sleep(now, clusterMillis, statuses);
     }
 
@@ -172,6 +173,11 @@ public final class Worker implements Loop.Step {
             Set<String> servable = new HashSet<>(roster.entrances().keySet());
             servable.removeAll(refused.keySet());
             gates.keepOnly(servable);
+            driver.route(
+                    roster.entrances().values().stream()
+                            .flatMap(entrance -> entrance.inbound().stream())
+                            .filter(inbound -> servable.contains(inbound.id()))
+                            .toList());
         }
         for (Map.Entry<String, Entrance> entry : roster.entrances().entrySet()) {
             String key = INBOUND + entry.getKey();

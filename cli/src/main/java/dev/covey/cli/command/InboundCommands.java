@@ -3,6 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.cli.output.Cells;
 import dev.covey.cli.output.Column;
 import dev.covey.cli.output.Table;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,6 +15,38 @@ import picocli.CommandLine.Parameters;
 public final class InboundCommands {
 
     private static final String ALL = "inbounds";
+    private static final String REFRESH_NOTE =
+            "The VPN core keeps running and open connections stay. After a change of port or site,"
+                    + " apps must refresh their subscription to open new ones.";
+
+    /** The option that opens private networks to an inbound's users. */
+    static final class AllowList {
+        @Option(
+                names = "--allow-network",
+                paramLabel = "CIDR",
+                split = ",",
+                description =
+                        "Private networks that every user of the inbound can reach. Replaces the"
+                                + " list; '' empties it.")
+        @Nullable List<String> networks;
+
+        /** Returns the list, or null if the option is absent, and warns of what it opens. */
+        @Nullable List<String> withWarning(Connection connection) {
+            if (networks == null) {
+                return null;
+            }
+            List<String> given =
+                    networks.stream().map(String::strip).filter(each -> !each.isEmpty()).toList();
+            if (!given.isEmpty()) {
+                connection
+                        .output()
+                        .note(
+                                "Warning: every user of this inbound will reach %s on all ports, from behind your firewall."
+                                        .formatted(String.join(", ", given)));
+            }
+            return given;
+        }
+    }
 
     @Command(name = "list", description = "Lists inbounds.")
     void list(@Mixin Connection connection) {
@@ -65,16 +98,25 @@ public final class InboundCommands {
                     @Nullable String route,
             @Option(names = "--block-torrents", description = "Refuse BitTorrent.")
                     boolean blockTorrents,
+            @Mixin AllowList allowList,
             @Option(names = "--force", description = "Even if the masquerade site fails its check.")
                     boolean force) {
         var body =
                 Api.body(
-                        "name", name,
-                        "node", node,
-                        "masquerade", masquerade,
-                        "port", port,
-                        "route", route,
-                        "blockTorrents", blockTorrents);
+                        "name",
+                        name,
+                        "node",
+                        node,
+                        "masquerade",
+                        masquerade,
+                        "port",
+                        port,
+                        "route",
+                        route,
+                        "blockTorrents",
+                        blockTorrents,
+                        "allowedNetworks",
+                        allowList.withWarning(connection));
         var made = connection.client().post(Api.of(ALL) + forced(force), body).json();
         connection
                 .output()
@@ -113,15 +155,26 @@ public final class InboundCommands {
                             negatable = true,
                             description = "Refuse BitTorrent, or not.")
                     @Nullable Boolean blockTorrents,
+            @Mixin AllowList allowList,
             @Option(names = "--force", description = "Even if the masquerade site fails its check.")
                     boolean force) {
         var body =
                 Api.body(
-                        "name", other,
-                        "masquerade", masquerade,
-                        "port", port,
-                        "route", route,
-                        "blockTorrents", blockTorrents);
+                        "name",
+                        other,
+                        "masquerade",
+                        masquerade,
+                        "port",
+                        port,
+                        "route",
+                        route,
+                        "blockTorrents",
+                        blockTorrents,
+                        "allowedNetworks",
+                        allowList.withWarning(connection));
+        if (port != null || masquerade != null) {
+            connection.output().note(REFRESH_NOTE);
+        }
         connection
                 .output()
                 .done(

@@ -33,27 +33,39 @@ final class Nodes {
 
     /** Runs the node here until the process is told to end; {@code whenReady} is called once. */
     static void run(DataDirectory directory, Runnable whenReady) {
-        run(directory, whenReady, directory::stopDatabase);
+        run(directory, whenReady, false);
     }
 
-    /** Like {@link #run}, but etcd outlives this process for a restart to adopt. */
+    /**
+     * Like {@link #run}, but etcd, the VPN core and load balancers keep running for a restart to
+     * adopt.
+     */
     static void runRestartable(DataDirectory directory, Runnable whenReady) {
-        run(directory, whenReady, () -> {});
+        run(directory, whenReady, true);
     }
 
-    private static void run(DataDirectory directory, Runnable whenReady, Runnable afterwards) {
+    private static void run(DataDirectory directory, Runnable whenReady, boolean restartable) {
         NodeFile file = need(directory);
         if (file.mayVote()) {
             NodePlan.check(Preflight.room(directory.root()));
         }
+        boolean stopDaemons = !restartable;
         AtExit exit = new AtExit(LONGEST_END);
         try (DirectoryLock _ = directory.lock()) {
             try (RunningNode node = start(directory, file);
                     OtherClusters _ =
                             file.witness() ? OtherClusters.start(directory, Home.find()) : null) {
+                if (stopDaemons) {
+                    node.stopCoreOnClose();
+                }
                 node.serve(whenReady, exit.told());
+            } catch (ProblemException e) {
+                stopDaemons |= e.problem().code().equals("removed");
+                throw e;
             } finally {
-                afterwards.run();
+                if (stopDaemons) {
+                    directory.stopDaemons();
+                }
             }
         } finally {
             exit.done();

@@ -44,8 +44,8 @@ final class UninstallCommand implements Runnable {
                 .ifPresent(
                         node -> {
                             directory.lock().close(); // refuses while a node runs from it
-                            directory.stopDatabase();
-                            directory.others().forEach(DataDirectory::stopDatabase);
+                            directory.stopDaemons();
+                            directory.others().forEach(DataDirectory::stopDaemons);
                             connection
                                     .output()
                                     .note(

@@ -1,5 +1,7 @@
 package dev.covey.dist.directory;
 
+import dev.covey.agent.driver.xray.XrayDriver;
+import dev.covey.agent.process.Daemon;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -56,6 +58,11 @@ public final class DataDirectory {
     /** The worker's desired state and counters. */
     public Path agent() {
         return root.resolve("agent");
+    }
+
+    /** The files of the VPN core. */
+    public Path vpnCore() {
+        return root.resolve("core");
     }
 
     /** The contents of images. */
@@ -190,7 +197,7 @@ public final class DataDirectory {
 
     /** Moves the whole directory aside, to a name that says which cluster it belonged to. */
     public Path moveAside() {
-        stopDatabase();
+        stopDaemons();
         String cluster = node().map(n -> n.clusterId().substring(0, 8)).orElse("unknown");
         return io(
                 "move the data directory aside",
@@ -291,8 +298,14 @@ public final class DataDirectory {
         return DirectoryLock.holder(root.resolve("lock"));
     }
 
-    /** Stops the etcd process that the node has left running, if there is one. */
-    public void stopDatabase() {
+    /** Stops what outlives the node's process: etcd, the VPN core and load balancers. */
+    public void stopDaemons() {
+        stopDatabase();
+        XrayDriver.stopCore(vpnCore());
+        Daemon.stopAll(agent());
+    }
+
+    private void stopDatabase() {
         EtcdProcess.stop(new StoreDirectory(store()));
     }
 
@@ -321,7 +334,7 @@ public final class DataDirectory {
 
     /** Deletes all that is here. For a directory that was just made and whose making failed. */
     public void erase() {
-        stopDatabase();
+        stopDaemons();
         erase(root);
     }
 

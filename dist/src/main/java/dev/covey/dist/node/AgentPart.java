@@ -66,6 +66,7 @@ final class AgentPart implements AutoCloseable {
     private final Haproxy proxy;
     private final WireGuard tunnels;
     private final Closing closing = new Closing();
+    private VpnDriver.Core coreOnClose = VpnDriver.Core.GOES_ON;
 
     static AgentPart start(
             Surroundings around, Links links, Mastership mastership, Consumer<Problem> end) {
@@ -118,9 +119,9 @@ final class AgentPart implements AutoCloseable {
         monitor(report, mastership);
         Worker worker = new Worker(desired, log, driver, time, report);
         // Closed from the last to the first: when nothing else calls the driver any more, it is
-        // read for the last time, so that a planned stop loses nothing; then its core ends.
-        closing.add(() -> driver.stop(VpnDriver.Core.ENDS));
-        closing.add(() -> meter.finish(true));
+        // read for the last time, so that a planned stop loses nothing.
+        closing.add(() -> driver.stop(coreOnClose));
+        closing.add(() -> meter.finish(coreOnClose == VpnDriver.Core.ENDS));
         Loop talking = loop("session", session);
         session.onWork(talking::wake);
         Loop working = loop("worker", worker);
@@ -284,6 +285,10 @@ final class AgentPart implements AutoCloseable {
      */
     boolean ready() {
         return session.standing().live() || (serves() && session.duplicate().isEmpty());
+    }
+
+    void stopCoreOnClose() {
+        coreOnClose = VpnDriver.Core.ENDS;
     }
 
     /** Why it is not ready. */

@@ -17,12 +17,9 @@ final class Drivers {
 
     /** The VPN core; where it is missing the driver says so and the rest still runs. */
     VpnDriver vpn() {
-        Path home = around.directory().root().resolve("core");
+        Path home = around.directory().vpnCore();
         Path binary = Core.find().orElse(Path.of("xray"));
         return new XrayDriver(
-                new XraySettings(binary, home, false),
-                around.clock(),
-                around.ids(),
-                around.tasks());
+                new XraySettings(binary, home), around.clock(), around.ids(), around.tasks());
     }
 }

@@ -57,6 +57,11 @@ final class NodeProcess implements RunningNode {
         }
     }
 
+    @Override
+    public void stopCoreOnClose() {
+        agent.stopCoreOnClose();
+    }
+
     /** The node cannot go on. */
     private void end(Problem why) {
         ended.compareAndSet(null, why);

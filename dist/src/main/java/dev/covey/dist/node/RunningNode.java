@@ -21,6 +21,11 @@ public interface RunningNode extends AutoCloseable {
      */
     void serve(Runnable whenReady, CountDownLatch end);
 
+    /**
+     * Makes {@link #close} stop the VPN core after a last reading, instead of leaving it running.
+     */
+    void stopCoreOnClose();
+
     @Override
     void close();
 }

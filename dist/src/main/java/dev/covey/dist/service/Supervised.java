@@ -129,7 +129,7 @@ final class Supervised implements Background {
     /** The supervisor passes the wish on and waits for its node; what is late is killed. */
     private static void stop(ProcessHandle supervisor) {
         List<ProcessHandle> all =
-                Stream.concat(Stream.of(supervisor), supervisor.descendants()).toList();
+                Stream.concat(Stream.of(supervisor), supervisor.children()).toList();
         supervisor.destroy();
         if (!ended(List.of(supervisor), TO_END)) {
             all.forEach(ProcessHandle::destroyForcibly);

@@ -50,12 +50,12 @@ final class Cluster {
         machines.startSite(site, 443);
         machines.startWeb(web);
         // A public address: users may not reach private networks through a worker.
-        web.address("203.0.113.21/24");
+        web.address("11.77.0.21/24");
         web.run("nft add table inet t");
         web.run("nft add chain inet t in '{ type filter hook input priority 0; policy drop; }'");
         web.run("nft add rule inet t in iif lo accept");
         for (Host worker : workers) {
-            worker.route("203.0.113.0/24 dev eth0");
+            worker.route("11.77.0.0/24 dev eth0");
             // The host's boot does what cron would, if Covey finds a cron to tell.
             worker.run("test -e /usr/sbin/cron || ln -s /bin/true /usr/sbin/cron");
             web.run("nft add rule inet t in ip saddr " + worker.address() + " accept");
@@ -65,8 +65,8 @@ final class Cluster {
     /** A host that is no part of the cluster and cannot reach the web server. */
     Host outsider(String name, int number) {
         Host host = machines.host(name, number);
-        host.route("203.0.113.0/24 dev eth0");
-        assertThat(host.exitOf(Duration.ofSeconds(9), "curl -m 1 http://203.0.113.21/1"))
+        host.route("11.77.0.0/24 dev eth0");
+        assertThat(host.exitOf(Duration.ofSeconds(9), "curl -m 1 http://11.77.0.21/1"))
                 .isEqualTo(28);
         return host;
     }

@@ -38,8 +38,8 @@ final class ElasticVpnTest {
             Podman.prepare(worker);
             machines.startSite(machines.host("site", 20), 443);
             Host web = machines.host("web", 21);
-            web.address("203.0.113.21/24");
-            worker.route("203.0.113.0/24 dev eth0");
+            web.address("11.77.0.21/24");
+            worker.route("11.77.0.0/24 dev eth0");
             machines.startWeb(web);
         }
 

@@ -18,7 +18,7 @@ final class Subscriber {
 
     private static final String GET =
             "curl -fs --connect-timeout 5 -m %d --socks5-hostname 127.0.0.1:2080 -o %s"
-                    + " http://203.0.113.21/%s";
+                    + " http://11.77.0.21/%s";
 
     private final Host host;
     private final AtomicInteger files = new AtomicInteger();

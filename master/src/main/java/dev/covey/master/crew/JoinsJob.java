@@ -99,6 +99,7 @@ public record JoinsJob(
                             Optional.of(vpn.masquerade()),
                             Optional.of(vpn.route()),
                             Optional.of(vpn.blockTorrents()),
+                            Optional.empty(),
                             own);
             steps.run(
                     context,

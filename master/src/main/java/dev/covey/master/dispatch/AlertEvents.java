@@ -75,7 +75,7 @@ final class AlertEvents {
 
     private static Optional<String> cleared(Cause cause) {
         return switch (cause) {
-            case MACHINE_PAUSED -> Optional.empty();
+            case MACHINE_PAUSED, CORE_RESTARTED -> Optional.empty();
             case DISK_SLOW -> Optional.of("The disk syncs quickly again.");
             case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
         };

@@ -9,8 +9,10 @@ import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.NodeAddress;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -36,20 +38,28 @@ final class Catalog {
     private final Map<Access, Group> groups = new HashMap<>();
     private final Map<String, NodeSet> nodes = new HashMap<>();
     private final Map<String, String> places = new HashMap<>();
-    private final Placing placing;
+    private Placing placing;
 
     Catalog(Opener opener) {
         this.opener = opener;
-        this.placing = new Placing(opener);
+        this.placing = new Placing(opener, List.of());
     }
 
     /** Takes in all that runs on nodes. */
     void loadThings(Resources resources) {
+        refreshNodeAddresses(resources);
         for (Kind kind : Placing.KINDS) {
             for (String id : resources.view().ids(kind)) {
                 thing(resources, new Key(kind, id));
             }
         }
+    }
+
+    /** Returns true if the addresses have changed; every inbound must then be read again. */
+    boolean refreshNodeAddresses(Resources resources) {
+        List<NodeAddress> before = placing.nodeAddresses();
+        placing = new Placing(opener, NodeAddresses.of(resources));
+        return !before.equals(placing.nodeAddresses());
     }
 
     /** Forgets everything. */

@@ -2,6 +2,7 @@ package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.rows.KeyChange;
+import dev.covey.master.rows.ObservedAddresses;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.master.rows.Recovery;
 import dev.covey.master.rows.UsageMark;
@@ -151,6 +152,7 @@ final class Conversation {
 
         room.sessions().open(session).ifPresent(Conversation::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
+        room.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
         welcomed.accept(session);
         feed(session, feed -> feed.start(register.getAppliedHash()));
         ObservedNode before = ObservedNode.of(room.ports().store().view(), session.node());

@@ -120,6 +120,7 @@ public final class Dispatch implements Loop.Step, Reception {
                         session -> {
                             offices.tell(session);
                             trusts.tell(session);
+                            room.reports().then("addresses", updates::refreshNodeAddresses);
                         });
     }
 

@@ -21,11 +21,13 @@ import dev.covey.model.json.Words;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
+import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.NeighbourItem;
+import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.PeerItem;
 import dev.covey.wire.v1.PortItem;
 import dev.covey.wire.v1.SeatItem;
@@ -38,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Which node something runs on, and what that node is told of it. */
-record Placing(Opener opener) {
+record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Placing.class);
 
@@ -83,6 +85,10 @@ record Placing(Opener opener) {
                         .setMasqueradePort(spec.site().port())
                         .setBlockTorrents(spec.blockTorrents())
                         .setPrivateKey(opener.open(inbound.key().specRow(), spec.privateKey()))
+                        .setEgress(
+                                EgressItem.newBuilder()
+                                        .addAllAllowedNetworks(spec.allowedNetworks())
+                                        .addAllNodes(nodeAddresses))
                         .addAllShortIds(spec.shortIds())
                         .setRoute(spec.route());
         return new Placed(

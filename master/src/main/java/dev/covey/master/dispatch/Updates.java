@@ -2,6 +2,7 @@ package dev.covey.master.dispatch;
 
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.KeyChange;
+import dev.covey.master.rows.ObservedAddresses;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.master.rows.ObservedInbound;
@@ -116,6 +117,9 @@ final class Updates {
             return;
         }
         Resources resources = room.resources();
+        if (rows.stream().anyMatch(NodeAddresses::dependOn)) {
+            refreshNodeAddresses();
+        }
         boolean masters = false;
         for (Key key : keys) {
             switch (key.kind()) {
@@ -130,6 +134,17 @@ final class Updates {
         }
         if (masters) {
             listMasters();
+        }
+    }
+
+    /** Tells the workers with inbounds if the addresses or public ports of nodes have changed. */
+    void refreshNodeAddresses() {
+        Resources resources = room.resources();
+        if (room.catalog().refreshNodeAddresses(resources)) {
+            resources
+                    .view()
+                    .ids(Kind.INBOUND)
+                    .forEach(id -> thing(resources, new Key(Kind.INBOUND, id)));
         }
     }
 
@@ -233,6 +248,7 @@ final class Updates {
         if (room.resources().get(Type.NODE, id).isEmpty()) {
             room.ledger().forgetNode(id);
             room.reports().write(new Change.Delete(ObservedNode.row(id)));
+            room.reports().write(new Change.Delete(ObservedAddresses.row(id)));
             room.reports().write(new Change.Delete(KeyChange.row(id)));
             View view = room.resources().view();
             forgetCertificates(view, Set.copyOf(view.ids(Kind.NODE)));

@@ -85,6 +85,21 @@ final class ResourcesTest {
                 .hasToString("\"\"");
     }
 
+    @Test
+    void anAllowListTakesOnlyAddressRangesAndSurvivesOtherChanges() {
+        root.post(SELF + "/routes", "{\"name\":\"west\"}");
+        assertThat(inbound("in").json().path("allowedNetworks")).isEmpty();
+        String path = SELF + "/inbounds/in";
+        String allow = "{\"allowedNetworks\":[\"%s\"]}";
+        root.patch(path, allow.formatted("10.1.0.0/16"));
+        for (String bad : List.of("", "lan", "10.0.0.0/33", "169.254.169.254", "::1 } drop")) {
+            assertThat(root.patch(path, allow.formatted(bad)).json().toString())
+                    .contains("Expected", "allowedNetworks");
+        }
+        assertThat(root.patch(path, "{\"route\":\"\"}").json().path("allowedNetworks"))
+                .hasToString("[\"10.1.0.0/16\"]");
+    }
+
     private Caller.Answer inbound(String name) {
         return root.post(
                 SELF + "/inbounds",

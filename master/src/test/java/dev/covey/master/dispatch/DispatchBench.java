@@ -138,7 +138,7 @@ final class DispatchBench {
     SetHash hashOf(String inbound, String node) {
         Catalog catalog = new Catalog((row, secret) -> Seed.open(secret));
         Key key = new Key(Kind.INBOUND, inbound);
-        catalog.thing(new Resources(store.view()), key);
+        catalog.loadThings(new Resources(store.view()));
         return catalog.node(node).hash(key.toString());
     }
 

@@ -6,7 +6,10 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.NodeAddress;
+import dev.covey.wire.v1.Register;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -197,5 +200,32 @@ class DispatchFeedTest {
                 bench.seed.change(Type.INBOUND, inbound, (InboundSpec s) -> s.inRoute(route));
             }
         }
+    }
+
+    @Test
+    void a_worker_learns_every_address_of_other_nodes_and_their_public_ports() {
+        bench.seed.inbound("i1", "w1", "");
+        PlayedAgent agent = registered("w1");
+        Register.Builder register =
+                Register.newBuilder()
+                        .setBootId("boot")
+                        .addAddresses("2a00::2")
+                        .addAddresses("} flush ruleset");
+        bench.agent("w2").say(FromAgent.newBuilder().setRegister(register));
+        bench.settle();
+        NodeAddress.Builder other =
+                NodeAddress.newBuilder().setHost("2a00:0:0:0:0:0:0:2").addPublicPorts(8443);
+        assertThat(agent.inbound("i1").getEgress().getNodesList())
+                .contains(other.build())
+                .noneMatch(node -> node.getHost().contains("flush"));
+
+        bench.seed.inbound("i2", "w2", "");
+        bench.settle();
+        assertThat(agent.inbound("i1").getEgress().getNodesList())
+                .anyMatch(
+                        node ->
+                                node.getHost().equals(other.getHost())
+                                        && node.getPublicPortsCount() == 2);
+        assertThat(agent.gaps).isZero();
     }
 }

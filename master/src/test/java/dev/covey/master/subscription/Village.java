@@ -91,7 +91,8 @@ public final class Village {
                         false,
                         Seed.sealed("key"),
                         PUBLIC_KEY,
-                        List.of("0123456789abcdef"));
+                        List.of("0123456789abcdef"),
+                        List.of());
         Meta meta = Meta.first(id, name, clock.instant());
         seed.commit(new Draft(store.view()).create(meta, spec));
         return inbound(id, InboundStatus.State.ACTIVE);

@@ -20,17 +20,32 @@ public record Cidr(InetAddress address, int bits) {
 
     /** Reads a range; anything else is refused naming {@code cidr}. */
     public static Cidr parse(String text) {
-        Check.text("cidr", text, 1, 64);
+        return parse("cidr", text);
+    }
+
+    /** Reads a range; anything else is refused naming {@code field}. */
+    public static Cidr parse(String field, String text) {
+        Check.text(field, text, 1, 64);
         int slash = text.indexOf('/');
         String head = slash < 0 ? text : text.substring(0, slash);
-        Check.that(IpAddress.is(head), "cidr", EXPECTED, text);
+        Check.that(IpAddress.is(head), field, EXPECTED, text);
         InetAddress address = InetAddress.ofLiteral(head);
         if (slash < 0) {
             return new Cidr(address, address.getAddress().length * 8);
         }
         String tail = text.substring(slash + 1);
-        Check.that(tail.matches("0|[1-9][0-9]{0,2}"), "cidr", EXPECTED, text);
+        Check.that(
+                tail.matches("0|[1-9][0-9]{0,2}")
+                        && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
+                field,
+                EXPECTED,
+                text);
         return new Cidr(address, Integer.parseInt(tail));
+    }
+
+    /** Returns whether the range has exactly one address. */
+    public boolean isSingleAddress() {
+        return bits == address.getAddress().length * Byte.SIZE;
     }
 
     /** True if the address is in the range; an address of the other family never is. */

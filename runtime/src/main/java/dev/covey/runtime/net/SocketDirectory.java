@@ -1,12 +1,12 @@
 package dev.covey.runtime.net;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +20,13 @@ public final class SocketDirectory implements AutoCloseable {
 
     /** Creates the directory if necessary, and opens it. */
     public SocketDirectory(Path directory) {
-        
+
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
-            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-handle = FileChannel.open(directory);
+            Files.createDirectories(
+                    directory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            handle = FileChannel.open(directory);
             alias = descriptors.filter(fd -> isSame(fd, directory)).findFirst().orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -31,7 +34,7 @@ handle = FileChannel.open(directory);
     }
 
     /** Returns whether a link leads to a file; false if either is missing. */
-public static boolean isSame(Path link, Path directory) {
+    public static boolean isSame(Path link, Path directory) {
         try {
             return Files.isSameFile(link, directory);
         } catch (IOException e) {

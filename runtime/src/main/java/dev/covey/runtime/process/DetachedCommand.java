@@ -1,13 +1,13 @@
 package dev.covey.runtime.process;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.concurrent.TimeUnit;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Wraps a command so that it survives a restart or a kill of this process: it gets its own session
@@ -18,7 +18,9 @@ public final class DetachedCommand {
     private static final long PROBE_TIMEOUT_SECONDS = 10;
 
     /** The shell adds its process id, which makes the unit's name unique. */
-    private static final String IN_SCOPE = "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\" \"$@\"";
+    private static final String IN_SCOPE =
+            "exec systemd-run --scope --quiet --collect --unit=\"$0-$$\" --description=\"$0\""
+                    + " \"$@\"";
 
     private DetachedCommand() {}
 
@@ -31,7 +33,9 @@ public final class DetachedCommand {
     public static List<String> of(String name, List<String> command, String... properties) {
         List<String> scope = new ArrayList<>(List.of("/bin/sh", "-c", IN_SCOPE, "covey-" + name));
         Stream.of(properties).forEach(property -> scope.add("--property=" + property));
-        boolean systemd = Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"));
+        boolean systemd =
+                Files.isDirectory(Path.of("/run/systemd/system"))
+                        && "root".equals(System.getProperty("user.name"));
         List<String> wrapped = new ArrayList<>(systemd && works(scope) ? scope : List.of());
         wrapped.add("setsid");
         wrapped.addAll(command);
@@ -41,10 +45,14 @@ public final class DetachedCommand {
     /** Returns whether a wrapper, such as {@code unshare -m}, can run a command on this machine. */
     public static boolean works(List<String> wrapper) {
         try {
-            Process probe = new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of("true")).toList())
-                .redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
+            Process probe =
+                    new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of("true")).toList())
+                            .redirectErrorStream(true)
+                            .redirectOutput(Redirect.DISCARD)
+                            .start();
             try {
-                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS) && probe.exitValue() == 0;
+                return probe.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        && probe.exitValue() == 0;
             } finally {
                 probe.destroyForcibly();
             }

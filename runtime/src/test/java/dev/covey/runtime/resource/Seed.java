@@ -115,7 +115,8 @@ public final class Seed {
                         false,
                         sealed("key of " + id),
                         "k".repeat(43),
-                        List.of("ab")));
+                        List.of("ab"),
+                        List.of()));
     }
 
     /** A user without limit and expiry. */

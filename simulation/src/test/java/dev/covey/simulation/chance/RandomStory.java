@@ -82,7 +82,8 @@ final class RandomStory {
                 false,
                 Seed.sealed("k".repeat(43)),
                 "k".repeat(43),
-                List.of("ab"));
+                List.of("ab"),
+                List.of());
     }
 
     /** Plays the story of a seed to its end, or to where something does not hold. */

@@ -204,6 +204,7 @@ public final class Orders {
                 masquerade,
                 words.has("routeless") ? Optional.of("") : words.after("route"),
                 Optional.empty(),
+                Optional.empty(),
                 Labels.UNCHANGED);
     }
 }

@@ -144,7 +144,8 @@ public final class Story {
                         false,
                         Seed.sealed("k".repeat(43)),
                         "k".repeat(43),
-                        List.of("ab")));
+                        List.of("ab"),
+                        List.of()));
     }
 
     private void user(Words line) {

@@ -1,10 +1,10 @@
 package dev.covey.store.etcd;
 
-import dev.covey.runtime.net.SocketDirectory;
 import com.google.protobuf.ByteString;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
 import dev.covey.kv.Txn;
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.store.proto.ClusterGrpc;
 import dev.covey.store.proto.KVGrpc;
 import dev.covey.store.proto.MaintenanceGrpc;

@@ -1,9 +1,9 @@
 package dev.covey.store.etcd;
 
-import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.net.SocketDirectory;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.Tasks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +30,6 @@ public final class EtcdProcess {
     private static final long MAX_LOG_BYTES = 1 << 20;
     private static final int KILLED_BY_SIGNAL = 128;
     private static final int MAX_REASON_LENGTH = 300;
-
-
 
     private final Path program;
     private final StoreDirectory directory;
@@ -97,7 +94,8 @@ public final class EtcdProcess {
 
     /** Starts a member in a session of its own, so that it outlives this process. */
     public void start(String node, List<String> flags) {
-        List<String> launcher = DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
+        List<String> launcher =
+                DetachedCommand.of("etcd", List.of(), "CPUWeight=500", "IOWeight=500");
         try {
             child =
                     builder(launcher, node, flags, "serve")
@@ -107,8 +105,6 @@ public final class EtcdProcess {
             throw new UncheckedIOException(e);
         }
     }
-
-
 
     /** Runs one of the program's offline commands and returns what it prints. */
     public String run(String node, List<String> flags, String command) {

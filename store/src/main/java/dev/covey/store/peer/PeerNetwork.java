@@ -1,8 +1,8 @@
 package dev.covey.store.peer;
 
-import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.model.Check;
 import dev.covey.model.Endpoint;
+import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdClient;

@@ -1,34 +1,55 @@
 package dev.covey.agent.driver.xray;
 
+import dev.covey.agent.egress.SpecialNetworks;
+import dev.covey.agent.egress.TrafficClasses;
 import dev.covey.model.json.Json;
+import dev.covey.pki.join.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What the core is started with: everything but inbounds and users, so it holds no secret. */
+/**
+ * The settings that the core reads only when it starts. Inbounds, users and routing rules are set
+ * at run time. A release that changes anything here disconnects every user once.
+ */
 final class BaseConfig {
-
     static final String API = "api";
 
-    // Providers hand out credentials of the machine at these addresses.
-    private static final List<String> METADATA =
-            List.of("169.254.0.0/16", "fe80::/10", "fd00:ec2::254/128");
-    private static final List<String> PRIVATE =
-            List.of(
-                    "0.0.0.0/8",
-                    "10.0.0.0/8",
-                    "100.64.0.0/10",
-                    "127.0.0.0/8",
-                    "172.16.0.0/12",
-                    "192.0.0.0/24",
-                    "192.168.0.0/16",
-                    "198.18.0.0/15",
-                    "::/127",
-                    "fc00::/7");
+    /** Outbound that closes the connection. It is the default, so a missing rule opens nothing. */
+    static final String BLOCK = "block";
+
+    /** Outbound that no filter applies to. */
+    static final String DIRECT = "direct";
+
+    /** Outbound that answers HTTP 403 itself, for reachability probes. */
+    static final String PROBE = "probe";
+
+    /**
+     * Outbound for nodes without the kernel filter. It resolves names to public addresses only, and
+     * sends a UDP session's packets to the first destination, the only one that routing sees.
+     */
+    static final String PUBLIC_ONLY = "public-only";
+
+    private static final String IPPROTO_IP = "0";
+    private static final String IP_TTL = "2";
+    private static final String IPPROTO_IPV6 = "41";
+    private static final String IPV6_UNICAST_HOPS = "16";
 
     private BaseConfig() {}
 
-    static byte[] json(CoreHome home, boolean privateNetworks) {
+    /** Returns the tag of the outbound for one of the {@link TrafficClasses}. */
+    static String outbound(int trafficClass) {
+        return "class-" + trafficClass;
+    }
+
+    static byte[] json() {
+        Map<String, Object> resolver =
+                Map.of(
+                        "address",
+                        "localhost",
+                        "unexpectedIPs",
+                        SpecialNetworks.ALL.stream().map(Cidr::toString).toList());
+        Map<String, Object> apiRule = Map.of("inboundTag", List.of(API), "outboundTag", API);
         return Json.bytes(
                 Map.of(
                         "log", Map.of("access", "none", "loglevel", "error"),
@@ -37,15 +58,16 @@ final class BaseConfig {
                                         "tag",
                                         API,
                                         "services",
-                                        List.of("HandlerService", "StatsService")),
+                                        List.of(
+                                                "HandlerService",
+                                                "StatsService",
+                                                "RoutingService")),
                         "stats", Map.of(),
                         "policy", policy(),
-                        "inbounds", List.of(apiInbound(home)),
-                        "outbounds",
-                                List.of(
-                                        Map.of("tag", "direct", "protocol", "freedom"),
-                                        Map.of("tag", "block", "protocol", "blackhole")),
-                        "routing", Map.of("rules", rules(home, privateNetworks))));
+                        "dns", Map.of("servers", List.of(resolver)),
+                        "inbounds", List.of(apiInbound()),
+                        "outbounds", outbounds(),
+                        "routing", Map.of("rules", List.of(apiRule))));
     }
 
     private static Map<String, Object> policy() {
@@ -58,35 +80,71 @@ final class BaseConfig {
                 Map.of("statsInboundUplink", true, "statsInboundDownlink", true));
     }
 
-    private static Map<String, Object> apiInbound(CoreHome home) {
+    private static Map<String, Object> apiInbound() {
         return Map.of(
                 "tag",
                 API,
                 "listen",
-                home.api() + ",0600",
+                CoreHome.API_IN_CORE + ",0600",
                 "protocol",
                 "dokodemo-door",
                 "settings",
                 Map.of("address", "127.0.0.1", "port", 1, "network", "unix"));
     }
 
-    private static List<Object> rules(CoreHome home, boolean privateNetworks) {
-        List<String> barred = new ArrayList<>(METADATA);
-        if (!privateNetworks) {
-            barred.addAll(PRIVATE);
-        }
-        Map<String, Object> events = Map.of("url", home.events().toString());
-        return List.of(
-                Map.of("inboundTag", List.of(API), "outboundTag", API),
-                block("ip", barred, events),
-                block("domain", List.of("full:metadata.google.internal"), events),
-                // Only inbounds that look into their traffic can match this one.
-                block("protocol", List.of("bittorrent"), events),
-                Map.of("network", "tcp,udp", "outboundTag", "direct", "webhook", events));
+    private static List<Object> outbounds() {
+        List<Object> outbounds = new ArrayList<>();
+        outbounds.add(Map.of("tag", BLOCK, "protocol", "blackhole"));
+        outbounds.add(
+                Map.of(
+                        "tag",
+                        PROBE,
+                        "protocol",
+                        "blackhole",
+                        "settings",
+                        Map.of("response", Map.of("type", "http"))));
+        outbounds.add(freedom(DIRECT, Map.of()));
+        outbounds.add(
+                freedom(
+                        PUBLIC_ONLY,
+                        Map.of("domainStrategy", "ForceIPv4v6", "dialerProxy", DIRECT)));
+        outbounds.add(classified(TrafficClasses.HANDSHAKE_ONLY));
+        TrafficClasses.forUsers().forEach(each -> outbounds.add(classified(each)));
+        return outbounds;
     }
 
-    private static Map<String, Object> block(
-            String what, List<String> values, Map<String, Object> events) {
-        return Map.of(what, values, "outboundTag", "block", "webhook", events);
+    private static Object classified(int ttl) {
+        return freedom(
+                outbound(ttl),
+                Map.of(
+                        "customSockopt",
+                        List.of(
+                                option("", IPPROTO_IP, IP_TTL, ttl),
+                                option("tcp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl),
+                                option("udp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl))));
+    }
+
+    private static Object freedom(String tag, Map<String, Object> socketOptions) {
+        return Map.of(
+                "tag",
+                tag,
+                "protocol",
+                "freedom",
+                "streamSettings",
+                Map.of("sockopt", socketOptions));
+    }
+
+    private static Object option(String network, String level, String option, int value) {
+        return Map.of(
+                "network",
+                network,
+                "type",
+                "int",
+                "level",
+                level,
+                "opt",
+                option,
+                "value",
+                Integer.toString(value));
     }
 }

@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import dev.covey.agent.driver.DriverException;
 import dev.covey.agent.driver.xray.v1.Account;
 import dev.covey.agent.driver.xray.v1.AddInboundRequest;
+import dev.covey.agent.driver.xray.v1.AddRuleRequest;
 import dev.covey.agent.driver.xray.v1.AddUserOperation;
 import dev.covey.agent.driver.xray.v1.AlterInboundRequest;
 import dev.covey.agent.driver.xray.v1.Core;
@@ -14,9 +15,13 @@ import dev.covey.agent.driver.xray.v1.GetInboundUserRequest;
 import dev.covey.agent.driver.xray.v1.GetStatsRequest;
 import dev.covey.agent.driver.xray.v1.HandlerServiceGrpc;
 import dev.covey.agent.driver.xray.v1.ListInboundsRequest;
+import dev.covey.agent.driver.xray.v1.ListRuleItem;
+import dev.covey.agent.driver.xray.v1.ListRuleRequest;
 import dev.covey.agent.driver.xray.v1.QueryStatsRequest;
 import dev.covey.agent.driver.xray.v1.RemoveInboundRequest;
+import dev.covey.agent.driver.xray.v1.RemoveRuleRequest;
 import dev.covey.agent.driver.xray.v1.RemoveUserOperation;
+import dev.covey.agent.driver.xray.v1.RoutingServiceGrpc;
 import dev.covey.agent.driver.xray.v1.Stat;
 import dev.covey.agent.driver.xray.v1.StatsServiceGrpc;
 import dev.covey.agent.driver.xray.v1.TypedMessage;
@@ -116,12 +121,14 @@ final class CoreApi implements AutoCloseable {
                 inbound.getProxySettings().getValue().concat(clients.build().toByteString());
         Core.InboundHandlerConfig.Builder whole = inbound.toBuilder();
         whole.getProxySettingsBuilder().setValue(config);
-        call(
-                "open an inbound",
-                () ->
-                        handlers()
-                                .addInbound(
-                                        AddInboundRequest.newBuilder().setInbound(whole).build()));
+        AddInboundRequest request = AddInboundRequest.newBuilder().setInbound(whole).build();
+        try {
+            call("open an inbound", () -> handlers().addInbound(request));
+        } catch (DriverException e) {
+            // The core keeps an inbound even if it could not listen.
+            removeInbound(inbound.getTag());
+            throw e;
+        }
         Map<Long, String> rest = new HashMap<>();
         all.subList(first, all.size()).forEach(e -> rest.put(e.getKey(), e.getValue()));
         addUsers(inbound.getTag(), rest);
@@ -161,6 +168,29 @@ final class CoreApi implements AutoCloseable {
         Bulk bulk = new Bulk();
         users.forEach(number -> bulk.alter(async(), number, removeUser(tag, number)));
         var _ = bulk.refusedAs("not found");
+    }
+
+    /** Returns the tags of the routing rules that were added at run time, in order. */
+    List<String> ruleTags() throws DriverException {
+        return call(
+                        "list routing rules",
+                        () -> routing().listRule(ListRuleRequest.getDefaultInstance()))
+                .getRulesList()
+                .stream()
+                .map(ListRuleItem::getRuleTag)
+                .filter(tag -> !tag.isEmpty())
+                .toList();
+    }
+
+    void appendRules(TypedMessage rules) throws DriverException {
+        AddRuleRequest request =
+                AddRuleRequest.newBuilder().setConfig(rules).setShouldAppend(true).build();
+        call("add routing rules", () -> routing().addRule(request));
+    }
+
+    void removeRule(String tag) throws DriverException {
+        RemoveRuleRequest request = RemoveRuleRequest.newBuilder().setRuleTag(tag).build();
+        call("remove a routing rule", () -> routing().removeRule(request));
     }
 
     /** All counters. */
@@ -210,6 +240,12 @@ final class CoreApi implements AutoCloseable {
 
     private StatsServiceGrpc.StatsServiceBlockingStub stats() {
         return StatsServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+    }
+
+    private RoutingServiceGrpc.RoutingServiceBlockingStub routing() {
+        return RoutingServiceGrpc.newBlockingStub(channel)
+                .withWaitForReady()
                 .withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
     }
 

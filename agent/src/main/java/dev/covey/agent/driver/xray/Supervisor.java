@@ -44,7 +44,7 @@ final class Supervisor {
     record Link(CoreProcess.Running core, CoreApi api, long since) {
 
         boolean isAlive() {
-            return core.process().isAlive();
+            return core.alive().getAsBoolean();
         }
     }
 
@@ -65,6 +65,12 @@ final class Supervisor {
     /** The core that runs as far as is known. */
     Optional<Link> living() {
         return Optional.ofNullable(link).filter(Link::isAlive);
+    }
+
+    /** Returns whether the core has died and {@link #ensure} has not been called since. */
+    boolean hasDied() {
+        Link current = link;
+        return current != null && !current.isAlive();
     }
 
     /** Why no core runs; empty if one does. */
@@ -100,9 +106,9 @@ final class Supervisor {
         }
     }
 
-    /** Ends what hangs; it is started anew by the next {@link #ensure}. */
-    void kill(Link hanging) {
-        hanging.core().process().destroyForcibly();
+    /** Kills a core; it is started again by the next {@link #ensure}. */
+    void kill(Link victim) {
+        victim.core().process().destroyForcibly();
     }
 
     void stop(VpnDriver.Core core) {
@@ -110,9 +116,9 @@ final class Supervisor {
         link = null;
         if (current != null) {
             current.api().close();
-            if (core == VpnDriver.Core.ENDS) {
-                processes.end(current.core());
-            }
+        }
+        if (core == VpnDriver.Core.ENDS) {
+            processes.stop();
         }
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
@@ -144,7 +150,10 @@ final class Supervisor {
             await(core, api);
         } catch (DriverException e) {
             api.close();
-            processes.end(core);
+            // An agent that is told to stop while it waits must leave the core running.
+            if (!Thread.currentThread().isInterrupted()) {
+                processes.stop();
+            }
             throw e;
         }
         var _ = core.process().onExit().thenRun(() -> listener.run());
@@ -155,11 +164,12 @@ final class Supervisor {
     private void await(CoreProcess.Running core, CoreApi api) throws DriverException {
         long begun = clock.nanos();
         while (!api.answers()) {
-            if (!core.process().isAlive()) {
+            if (!core.alive().getAsBoolean()) {
                 throw new DriverException(
                         "The VPN core ended at once. Its last words: " + processes.lastWords());
             }
-            if (clock.since(begun).compareTo(READY_WITHIN) > 0 || Thread.interrupted()) {
+            if (clock.since(begun).compareTo(READY_WITHIN) > 0
+                    || Thread.currentThread().isInterrupted()) {
                 throw new DriverException("The VPN core did not become ready in time.");
             }
             Tasks.pause(POLL);

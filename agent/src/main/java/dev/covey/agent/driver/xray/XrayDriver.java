@@ -4,7 +4,10 @@ import dev.covey.agent.driver.DriverException;
 import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading;
 import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.host.Flow;
+import dev.covey.agent.process.Daemon;
+import dev.covey.model.HostAlert;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +36,16 @@ public final class XrayDriver implements VpnDriver {
     private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
     private static final String PROTOCOL = "vlessReality";
     private static final long SWEEP_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
+    private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
     private static final int MOST_FAILED_READINGS = 20;
 
     private final CoreHome home;
     private final CoreProcess processes;
-    private final InboundForm form;
+    private final ConfigCompiler compiler;
+    private final EgressFilter filter;
+    private final CoreRouter router;
+    private final List<Tasks.Cancel> timers;
     private final Tasks tasks;
     private final Clock clock;
     private final Supervisor supervisor;
@@ -46,6 +56,8 @@ public final class XrayDriver implements VpnDriver {
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
     private final Map<String, Set<Long>> admitted = new HashMap<>();
     private volatile Optional<String> pursuitWarning = Optional.empty();
+    private final AtomicBoolean routingStale = new AtomicBoolean();
+    private volatile List<HostAlert> alerts = List.of();
     private volatile Runnable listener = () -> {};
     private @Nullable EventSocket events;
     private String core = "";
@@ -55,11 +67,33 @@ public final class XrayDriver implements VpnDriver {
     /** A driver; nothing runs before {@link #ensure}. */
     public XrayDriver(XraySettings settings, Clock clock, Ids ids, Tasks tasks) {
         this.home = CoreHome.in(settings.home());
-        this.processes = new CoreProcess(settings, home, ids);
-        this.form = new InboundForm(settings.binary(), home);
+        this.processes = new CoreProcess(settings.binary(), home, ids);
+        this.compiler = new ConfigCompiler(settings.binary(), tasks);
+        this.filter = new EgressFilter(home.daemon(), home.trafficClasses());
+        this.router = new CoreRouter(compiler, filter, ids);
         this.tasks = tasks;
         this.clock = clock;
         this.supervisor = new Supervisor(processes, home, tasks, clock);
+        this.timers =
+                List.of(
+                        tasks.every(FILTER_CHECK, this::repairFilter),
+                        tasks.every(FILTER_CHECK, filter::resolveNames));
+    }
+
+    /** Stops the core that an agent left running in {@code home}, and removes its egress filter. */
+    public static void stopCore(Path home) {
+        Daemon daemon = new Daemon("xray", home);
+        daemon.stop();
+        EgressFilter.removeTable(daemon);
+    }
+
+    private void repairFilter() {
+        boolean wasActive = filter.isActive();
+        filter.repair();
+        if (filter.isActive() != wasActive) {
+            routingStale.set(true);
+            listener.run();
+        }
     }
 
     @Override
@@ -82,7 +116,7 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public boolean leftBehind() {
-        return Files.exists(home.state());
+        return Files.exists(home.epoch());
     }
 
     @Override
@@ -94,9 +128,18 @@ public final class XrayDriver implements VpnDriver {
             connections.clear();
             tags.clear();
             admitted.clear();
+            router.reset();
             failedReadings = 0;
         }
+        if (routingStale.getAndSet(false)) {
+            router.apply(api());
+        }
         return running;
+    }
+
+    @Override
+    public void route(Collection<Inbound> inbounds) throws DriverException {
+        router.route(api(), inbounds);
     }
 
     private void listen() throws DriverException {
@@ -150,13 +193,7 @@ public final class XrayDriver implements VpnDriver {
         }
         connections.admit(inbound.id(), users.keySet());
         pursuit.give(users.keySet());
-        try {
-            api.addInbound(form.of(inbound), users);
-        } catch (DriverException e) {
-            // The core keeps an inbound even if it could not listen.
-            api.removeInbound(tag.toString());
-            throw e;
-        }
+        api.addInbound(compiler.inbound(inbound, router.prepare(api, inbound)), users);
         tagsOf(inbound.id()).add(tag);
         admitted.put(inbound.id(), new HashSet<>(users.keySet()));
         for (CoreTag old : before) {
@@ -164,6 +201,7 @@ public final class XrayDriver implements VpnDriver {
                 remove(api, old);
             }
         }
+        router.apply(api);
     }
 
     // The core shares its ports with whoever asks for it, so two could listen on one unnoticed.
@@ -235,6 +273,10 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public Optional<Reading> read() {
+        // The exit of an adopted core is not signalled until its new parent reaps it.
+        if (supervisor.hasDied()) {
+            listener.run();
+        }
         Optional<Supervisor.Link> living = supervisor.living();
         return living.isEmpty() ? Optional.empty() : read(living.get());
     }
@@ -246,6 +288,7 @@ public final class XrayDriver implements VpnDriver {
                             link.core().epoch(), link.api().counters(), connections.users());
             failedReadings = 0;
             lookAfter(link, reading);
+            restartIfStale(link);
             return Optional.of(reading);
         } catch (DriverException e) {
             LOG.warn("the core's counters cannot be read: {}", e.getMessage());
@@ -255,6 +298,27 @@ public final class XrayDriver implements VpnDriver {
             }
             return Optional.empty();
         }
+    }
+
+    /** Runs right after a reading, so that the traffic served without an agent is counted. */
+    private void restartIfStale(Supervisor.Link link) {
+        List<String> stale = link.core().staleSettings();
+        if (stale.isEmpty()) {
+            return;
+        }
+        String text =
+                "The VPN core was restarted because it cannot change these settings while it runs: "
+                        + String.join(", ", stale)
+                        + ".";
+        LOG.warn(text);
+        alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
+        var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
+        supervisor.kill(link);
+    }
+
+    @Override
+    public List<HostAlert> alerts() {
+        return alerts;
     }
 
     private void lookAfter(Supervisor.Link current, Reading reading) {
@@ -289,7 +353,16 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(filter.warnings());
+        supervisor
+                .living()
+                .map(Supervisor.Link::core)
+                .filter(CoreProcess.Running::staleProgram)
+                .ifPresent(
+                        old ->
+                                warnings.add(
+                                        "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
+                                                .formatted(old.process().pid())));
         cutter.warning().ifPresent(warnings::add);
         pursuitWarning.ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);
@@ -298,8 +371,13 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void stop(Core end) {
+        timers.forEach(Tasks.Cancel::cancel);
         supervisor.stop(end);
+        if (end == Core.ENDS) {
+            filter.remove();
+        }
         closeEvents();
+        home.sockets().close();
     }
 
     private void closeEvents() {

@@ -3,10 +3,9 @@ package dev.covey.agent.driver.xray;
 import java.nio.file.Path;
 
 /**
- * Where the core is and what it may do.
+ * Where the core is.
  *
  * @param binary the {@code xray} program
- * @param home a directory of this driver's own; made if it is missing
- * @param privateNetworks whether users may reach addresses of private networks and of this machine
+ * @param home a directory of this driver's own; created if it is missing
  */
-public record XraySettings(Path binary, Path home, boolean privateNetworks) {}
+public record XraySettings(Path binary, Path home) {}

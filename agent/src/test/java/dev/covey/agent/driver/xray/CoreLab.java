@@ -8,7 +8,9 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.Endpoint;
+import dev.covey.pki.join.Cidr;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +69,7 @@ abstract class CoreLab {
     }
 
     VpnDriver driver() {
-        XraySettings settings = new XraySettings(xray, directory.resolve("core"), true);
+        XraySettings settings = new XraySettings(xray, directory.resolve("core"));
         return new XrayDriver(settings, Clock.system(), Ids.secure(), tasks);
     }
 
@@ -78,7 +81,8 @@ abstract class CoreLab {
                 new Endpoint("localhost", lab.site().port()),
                 false,
                 keys.privateKey(),
-                List.of("ab12", "00ff"));
+                List.of("ab12", "00ff"),
+                allowing("127.0.0.1"));
     }
 
     ProcessHandle core() {
@@ -162,5 +166,9 @@ abstract class CoreLab {
         } catch (IOException e) {
             return -1;
         }
+    }
+
+    static EgressPolicy allowing(String... networks) {
+        return new EgressPolicy(Stream.of(networks).map(Cidr::parse).toList(), List.of());
     }
 }

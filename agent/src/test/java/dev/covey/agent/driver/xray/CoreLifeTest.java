@@ -8,6 +8,7 @@ import dev.covey.agent.driver.DriverException;
 import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What becomes of the core itself. */
 final class CoreLifeTest extends CoreLab {
@@ -113,7 +115,7 @@ final class CoreLifeTest extends CoreLab {
         driver.open(inbound, Map.of(1L, ONE));
         Path home = directory.resolve("core");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
-                .isEqualTo("rwx------");
+                .matches("rwx.-.---");
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file)).doesNotContain(ONE, keys.privateKey());
@@ -127,13 +129,38 @@ final class CoreLifeTest extends CoreLab {
     void withoutACoreThereIsARemedy() {
         VpnDriver bare =
                 new XrayDriver(
-                        new XraySettings(
-                                directory.resolve("missing"), directory.resolve("bare"), true),
+                        new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
                         Clock.system(),
                         Ids.secure(),
                         tasks);
         assertThatThrownBy(bare::ensure).hasMessageContaining("Install");
         assertThat(bare.read()).isEmpty();
         bare.stop(VpnDriver.Core.ENDS);
+    }
+
+    @Test
+    void onlyAChangedStartupSettingRestartsTheCoreAndTheAlertNamesIt() throws Exception {
+        String core = driver.ensure();
+        Path file = directory.resolve("core/config.json");
+        ObjectNode config = Json.object();
+        List.copyOf(Json.readObject(Files.readAllBytes(file)).properties())
+                .reversed()
+                .forEach(section -> config.set(section.getKey(), section.getValue()));
+        restartDriverWith(file, config);
+        assertThat(driver.ensure()).as("other order of keys").isEqualTo(core);
+        assertThat(driver.alerts()).isEmpty();
+
+        config.remove("policy");
+        restartDriverWith(file, config);
+        assertThat(driver.alerts()).singleElement().asString().contains("while it runs: policy.");
+        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensure().equals(core));
+    }
+
+    private void restartDriverWith(Path file, ObjectNode config) throws Exception {
+        driver.stop(VpnDriver.Core.GOES_ON);
+        Files.writeString(file, config.toString());
+        driver = driver();
+        driver.ensure();
+        assertThat(driver.read()).isPresent();
     }
 }

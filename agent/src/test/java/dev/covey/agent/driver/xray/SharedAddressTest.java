@@ -37,7 +37,7 @@ final class SharedAddressTest {
         Path xray = RealCore.xray();
         RealityKeys keys = RealityKeys.make();
         Tasks tasks = new Tasks("test");
-        XraySettings settings = new XraySettings(xray, directory.resolve("core"), true);
+        XraySettings settings = new XraySettings(xray, directory.resolve("core"));
         VpnDriver driver = new XrayDriver(settings, Clock.system(), Ids.secure(), tasks);
         try (NatLab lab = new NatLab();
                 TlsSite site = new TlsSite(directory)) {
@@ -50,7 +50,8 @@ final class SharedAddressTest {
                             new Endpoint("localhost", site.port()),
                             false,
                             keys.privateKey(),
-                            List.of("ab12"));
+                            List.of("ab12"),
+                            CoreLab.allowing(NatLab.SERVER));
             driver.ensure();
             driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
             Process one = download(lab, "a", xray, profile(inbound, keys, ONE), source);

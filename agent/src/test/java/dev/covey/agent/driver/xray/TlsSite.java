@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
@@ -115,13 +117,14 @@ final class TlsSite implements AutoCloseable {
     }
 
     /** A TLS client over a connected socket that takes any certificate. */
-    static SSLSocket over(Socket socket) throws IOException, GeneralSecurityException {
+    static SSLSocket over(Socket socket, String name) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLSv1.3");
         context.init(null, new TrustManager[] {new Anybody()}, null);
         SSLSocket tls =
-                (SSLSocket)
-                        context.getSocketFactory()
-                                .createSocket(socket, "www.example.com", 443, true);
+                (SSLSocket) context.getSocketFactory().createSocket(socket, name, 443, true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(name)));
+        tls.setSSLParameters(parameters);
         tls.startHandshake();
         return tls;
     }

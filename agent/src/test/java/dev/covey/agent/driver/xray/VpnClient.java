@@ -4,15 +4,22 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A user's app: a real client program with a SOCKS port. */
 final class VpnClient implements AutoCloseable {
@@ -63,13 +70,17 @@ final class VpnClient implements AutoCloseable {
 
     /** A connection to a server through the VPN. */
     Socket connect(int port) throws IOException {
+        return connect("127.0.0.1", port);
+    }
+
+    Socket connect(String host, int port) throws IOException {
         Socket socket =
                 new Socket(
                         new Proxy(
                                 Proxy.Type.SOCKS,
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), socks)));
         socket.setSoTimeout(30_000);
-        socket.connect(InetSocketAddress.createUnresolved("127.0.0.1", port), 30_000);
+        socket.connect(InetSocketAddress.createUnresolved(bracketed(host), port), 30_000);
         return socket;
     }
 
@@ -84,6 +95,54 @@ final class VpnClient implements AutoCloseable {
             return socket.getInputStream().readNBytes(3).length == 3;
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /**
+     * Sends each host its own name by UDP (RFC 1928, section 7) and returns the echoes. It sends
+     * one more round after the expected number has arrived, so that unexpected ones show up too.
+     */
+    Set<String> udpEchoes(List<String> hosts, int port, int expected) throws IOException {
+        Set<String> echoes = new TreeSet<>();
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(InetAddress.getLoopbackAddress(), socks);
+            socket.setSoTimeout(500);
+            for (int round = 0; round < 30 && echoes.size() < expected; round++) {
+                exchange(socket, hosts, port, echoes);
+            }
+            exchange(socket, hosts, port, echoes);
+        }
+        return echoes;
+    }
+
+    private static void exchange(
+            DatagramSocket socket, List<String> hosts, int port, Set<String> echoes)
+            throws IOException {
+        for (String host : hosts) {
+            String address = bracketed(host);
+            ByteBuffer bytes =
+                    ByteBuffer.allocate(512)
+                            .putInt(3)
+                            .put((byte) address.length())
+                            .put(Json.utf8(address))
+                            .putShort((short) port)
+                            .put(Json.utf8("#" + host));
+            socket.send(new DatagramPacket(bytes.array(), bytes.position()));
+        }
+        try {
+            while (!socket.isClosed()) {
+                DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+                socket.receive(packet);
+                String text =
+                        new String(
+                                packet.getData(),
+                                0,
+                                packet.getLength(),
+                                StandardCharsets.ISO_8859_1);
+                echoes.add(text.substring(text.lastIndexOf('#') + 1));
+            }
+        } catch (SocketTimeoutException e) {
+            // No more echoes are on their way.
         }
     }
 
@@ -124,9 +183,14 @@ final class VpnClient implements AutoCloseable {
                 "inbounds",
                         List.of(
                                 Map.of(
-                                        "listen", "127.0.0.1",
-                                        "port", socks,
-                                        "protocol", "socks")),
+                                        "listen",
+                                        "127.0.0.1",
+                                        "port",
+                                        socks,
+                                        "protocol",
+                                        "socks",
+                                        "settings",
+                                        Map.of("udp", true))),
                 "outbounds",
                         List.of(
                                 Map.of(
@@ -178,5 +242,9 @@ final class VpnClient implements AutoCloseable {
                                 "xtls-rprx-vision",
                                 "tls",
                                 tls)));
+    }
+
+    private static String bracketed(String host) {
+        return host.contains(":") ? "[" + host + "]" : host;
     }
 }

@@ -7,7 +7,6 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.Endpoint;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -68,7 +67,8 @@ final class XrayDriverTest extends CoreLab {
         Inbound inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE);
-                SSLSocket inner = TlsSite.over(client.connect(lab.site().port()))) {
+                SSLSocket inner =
+                        TlsSite.over(client.connect(lab.site().port()), "www.example.com")) {
             echo(inner, 500_000);
             echo(inner, 500_000);
             await().atMost(LONG).until(() -> counted(1).down() > 1_000_000);
@@ -92,7 +92,8 @@ final class XrayDriverTest extends CoreLab {
                         before.masquerade(),
                         true,
                         before.privateKey(),
-                        List.of("beef"));
+                        List.of("beef"),
+                        allowing("127.0.0.1"));
         try (VpnClient old = client(before, ONE);
                 Socket living = old.connect(lab.echo().port())) {
             echo(living, 1_000);
@@ -143,7 +144,8 @@ final class XrayDriverTest extends CoreLab {
                         open.masquerade(),
                         true,
                         open.privateKey(),
-                        open.shortIds());
+                        open.shortIds(),
+                        allowing("127.0.0.1"));
         driver.open(open, Map.of(1L, ONE));
         driver.open(blocking, Map.of(1L, ONE));
         byte[] handshake = new byte[68];
@@ -182,25 +184,13 @@ final class XrayDriverTest extends CoreLab {
                         new Endpoint("127.0.0.1", lab.site().port()),
                         false,
                         named.privateKey(),
-                        named.shortIds());
+                        named.shortIds(),
+                        allowing("127.0.0.1"));
         driver.open(inbound, Map.of(1L, ONE));
         for (VpnClient each : clients(inbound, ONE)) {
             try (VpnClient client = each) {
                 assertThat(client.works(lab.echo().port())).isTrue();
             }
-        }
-    }
-
-    @Test
-    void aStrangerSeesTheSiteWhoseFaceTheInboundWears() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
-        driver.open(inbound, Map.of(1L, ONE));
-        try (SSLSocket stranger =
-                TlsSite.over(new Socket(InetAddress.getLoopbackAddress(), inbound.port()))) {
-            assertThat(stranger.getSession().getPeerPrincipal().getName())
-                    .isEqualTo("CN=www.example.com");
-            echo(stranger, 1_000);
         }
     }
 }

@@ -29,6 +29,7 @@ final class VpnInput {
                 fields.optionalText("masquerade"),
                 fields.optionalText("route"),
                 fields.flag("blockTorrents"),
+                fields.texts("allowedNetworks"),
                 new Labels(fields.changes("labels")));
     }
 }

@@ -46,6 +46,7 @@ final class VpnShapes {
         shape.put("port", inbound.port());
         shape.put("masquerade", inbound.masquerade());
         shape.put("blockTorrents", inbound.blockTorrents());
+        Shapes.texts(shape, "allowedNetworks", inbound.allowedNetworks());
         shape.put("publicKey", inbound.publicKey());
         Shapes.texts(shape, "shortIds", inbound.shortIds());
         shape.set(

@@ -11,8 +11,11 @@ import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Draft;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Changes an inbound; its worker stays the same.
@@ -51,7 +54,17 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
             draft.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
         draft.update(old, next.next(), spec);
-        return Drafted.of(draft, old.key(), "name " + next.name());
+        return Drafted.of(draft, old.key(), "name " + next.name() + changes(old.spec(), spec));
+    }
+
+    /** Names the changed settings for the audit log. Keys never change here. */
+    private static String changes(InboundSpec before, InboundSpec after) {
+        JsonNode old = Json.tree(before);
+        return Json.tree(after)
+                .propertyStream()
+                .filter(setting -> !setting.getValue().equals(old.path(setting.getKey())))
+                .map(setting -> ", changed " + setting.getKey())
+                .collect(Collectors.joining());
     }
 
     private InboundSpec spec(Moment moment, Resource<InboundSpec, InboundStatus> old) {
@@ -65,7 +78,8 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
                 input.blockTorrents().orElse(was.blockTorrents()),
                 was.privateKey(),
                 was.publicKey(),
-                was.shortIds());
+                was.shortIds(),
+                input.allowedNetworks().orElse(was.allowedNetworks()));
     }
 
     private int port(Moment moment, Resource<InboundSpec, InboundStatus> old) {

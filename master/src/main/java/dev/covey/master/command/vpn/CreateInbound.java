@@ -73,6 +73,7 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
                 input.blockTorrents().orElse(false),
                 seals.seal(key.specRow(), reality.privateKey()),
                 reality.publicKey(),
-                List.of(RealityKeys.shortId(moment.ids()::secret)));
+                List.of(RealityKeys.shortId(moment.ids()::secret)),
+                input.allowedNetworks().orElse(List.of()));
     }
 }

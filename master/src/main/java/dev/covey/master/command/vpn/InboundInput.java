@@ -1,8 +1,11 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Labels;
+import dev.covey.model.Check;
 import dev.covey.model.Type;
+import dev.covey.pki.join.Cidr;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +13,7 @@ import java.util.Optional;
  *
  * @param masquerade {@code HOST} or {@code HOST:PORT}
  * @param route id or name; empty for none
+ * @param allowedNetworks replaces the list of private ranges that users may reach
  */
 public record InboundInput(
         Optional<String> name,
@@ -17,7 +21,22 @@ public record InboundInput(
         Optional<String> masquerade,
         Optional<String> route,
         Optional<Boolean> blockTorrents,
+        Optional<List<String>> allowedNetworks,
         Labels labels) {
+
+    /** Refuses an allow list with an entry that is not an address range. */
+    public InboundInput {
+        allowedNetworks.ifPresent(all -> all.forEach(InboundInput::checkNetwork));
+    }
+
+    private static void checkNetwork(String text) {
+        Cidr network = Cidr.parse("allowedNetworks", text);
+        Check.that(
+                !network.address().isLinkLocalAddress(),
+                "allowedNetworks",
+                "a range that is not link-local, where clouds serve the machine's credentials",
+                text);
+    }
 
     /** The id of the route, which must exist; empty for none. */
     Optional<String> routeId(Resources resources) {

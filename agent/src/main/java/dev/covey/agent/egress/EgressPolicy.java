@@ -1,0 +1,29 @@
+package dev.covey.agent.egress;
+
+import dev.covey.model.Check;
+import dev.covey.pki.join.Cidr;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.NodeAddress;
+import java.util.List;
+
+/**
+ * Where the users of one inbound may connect, beyond the rule that the internet is open.
+ *
+ * @param allowed private networks that the operator has opened
+ * @param nodes the cluster's own addresses, which are open only on their public ports
+ */
+public record EgressPolicy(List<Cidr> allowed, List<NodeAddress> nodes) {
+    /** Copies the lists and checks the ports. */
+    public EgressPolicy {
+        allowed = List.copyOf(allowed);
+        nodes = List.copyOf(nodes);
+        nodes.forEach(node -> node.getPublicPortsList().forEach(port -> Check.port("port", port)));
+    }
+
+    /** Reads the policy that a master sent; refuses a malformed one with a problem. */
+    public static EgressPolicy of(EgressItem item) {
+        return new EgressPolicy(
+                item.getAllowedNetworksList().stream().map(Cidr::parse).toList(),
+                item.getNodesList());
+    }
+}
