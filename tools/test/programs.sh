@@ -4,7 +4,7 @@
 
 # What tests use of a machine; they skip, with a reason, what is not there.
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
-    wireguard-tools wireguard-go fuse3 shellcheck faketime bind9
+    wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry)
 
 install_test_packages() {

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,13 +18,17 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A web server for tests: {@code /N} answers N known bytes, {@code /slow/N} the same at {@value
  * #SLOW} bytes a second, and the last tenth not before it is released by whoever connects to port
- * 82 on loopback. It counts every byte of its connections, both ways, by the client's address;
- * whoever connects to port 81 on loopback reads the counts.
+ * 82 on loopback. {@code /endless/0} sends zeros until that release, then {@link #END}. It counts
+ * every byte of its connections, both ways, by the client's address; whoever connects to port 81 on
+ * loopback reads the counts.
  */
 public final class ByteServer {
 
     /** Bytes a second of a slow answer. */
     static final long SLOW = 8_000_000;
+
+    /** The last byte of an endless answer. */
+    static final int END = 1;
 
     private static final int BLOCK = 64 * 1024;
     private static final int LONGEST_REQUEST = 8 * 1024;
@@ -96,8 +101,21 @@ public final class ByteServer {
         out.write(head);
         count.addAndGet(head.length);
         send(out, length, path.startsWith("/slow/"), count);
+        if (path.startsWith("/endless/")) {
+            sendUntilReleased(out, count);
+        }
         socket.shutdownOutput();
         count.addAndGet(socket.getInputStream().skip(Long.MAX_VALUE));
+    }
+
+    private static void sendUntilReleased(OutputStream out, AtomicLong count) throws IOException {
+        while (RELEASED.getCount() > 0) {
+            out.write(new byte[BLOCK]);
+            count.addAndGet(BLOCK);
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+        }
+        out.write(END);
+        count.incrementAndGet();
     }
 
     private static String request(InputStream in, AtomicLong count) throws IOException {

@@ -1,5 +1,7 @@
 package dev.covey.dist.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,8 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 
 /** One machine of a lab. */
 public final class Host {
@@ -22,6 +27,7 @@ public final class Host {
     private final List<String> hidden;
     private @Nullable Process holder;
     private long init;
+    private long systemd;
 
     Host(String name, Cable cable, String address, Path lab, List<String> hidden) {
         this.name = name;
@@ -58,7 +64,7 @@ public final class Host {
 
     /** Where the test finds a path as the running host sees it, sockets included. */
     public Path path(String path) {
-        return Path.of("/proc/" + init + "/root" + path);
+        return Path.of("/proc/" + firstProcess() + "/root" + path);
     }
 
     /** Starts the host, with what its boot starts; its files are as they were. */
@@ -90,6 +96,40 @@ public final class Host {
         }
     }
 
+    /**
+     * Makes systemd the first process of the host until its power fails. Call it right after boot.
+     */
+    public void startSystemd() {
+        Assumptions.assumeTrue(
+                Files.exists(Path.of("/lib/systemd/systemd"))
+                        && Files.isDirectory(Path.of("/sys/fs/cgroup/systemd")),
+                "needs systemd and control groups of the first version");
+        Running started =
+                start(
+                        "systemd",
+                        "bash %s %s"
+                                .formatted(
+                                        Objects.requireNonNull(Host.class.getResource("systemd.sh"))
+                                                .getPath(),
+                                        cable.net()));
+        Awaitility.await("systemd runs")
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> {
+                            systemd =
+                                    started.descendant("/systemd")
+                                            .map(ProcessHandle::pid)
+                                            .orElse(0L);
+                            assertThat(tried(Duration.ofSeconds(10), "systemctl is-system-running"))
+                                    .as(started::output)
+                                    .startsWith("running");
+                        });
+    }
+
+    private long firstProcess() {
+        return systemd == 0 ? init : systemd;
+    }
+
     /** The power fails: it is silent, and every process dies at once. */
     public void powerOff() {
         cable.cut();
@@ -97,6 +137,17 @@ public final class Host {
         if (process != null) {
             Shell.may("kill", "-9", String.valueOf(init));
             end(process);
+        }
+        if (systemd != 0) {
+            systemd = 0;
+            Shell.may(
+                    "find",
+                    "/sys/fs/cgroup",
+                    "-type",
+                    "d",
+                    "-regex",
+                    ".*/" + cable.net() + "\\(/.*\\)?",
+                    "-delete");
         }
         holder = null;
         cable.remove();
@@ -182,7 +233,7 @@ public final class Host {
         return List.of(
                 "nsenter",
                 "-t",
-                String.valueOf(init),
+                String.valueOf(firstProcess()),
                 "-m",
                 "-u",
                 "-p",

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A program that goes on running on a host. */
@@ -25,6 +26,13 @@ public final class Running implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns a process below this one whose program ends with the suffix. */
+    Optional<ProcessHandle> descendant(String suffix) {
+        return process.descendants()
+                .filter(each -> each.info().command().orElse("").endsWith(suffix))
+                .findFirst();
     }
 
     /** True until it has ended. */

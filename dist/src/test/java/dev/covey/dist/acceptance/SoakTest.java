@@ -1,0 +1,210 @@
+package dev.covey.dist.acceptance;
+
+import static dev.covey.dist.acceptance.Cluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.Running;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.Tasks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** No request fails and no VPN user is cut while workers are disturbed; see docs/reliability.md. */
+@Tag("acceptance")
+final class SoakTest {
+    @Test
+    void oneRoundOfFaultsDropsNothing() {
+        soak(1);
+    }
+
+    @Test
+    @Tag("long")
+    void manyRoundsOfFaultsDropNothing() {
+        soak(Integer.getInteger("covey.rounds", 5));
+    }
+
+    private static void soak(int rounds) {
+        Machines.needPodman();
+        Machines.play(
+                machines -> {
+                    SoakCluster cluster = new SoakCluster(machines);
+                    try (Tasks tasks = new Tasks("soak")) {
+                        cluster.start();
+                        publishBalancers(cluster);
+                        var _ = tasks.every(Duration.ofSeconds(1), () -> publishBalancers(cluster));
+                        new Run(cluster, machines.startClass(cluster.client, SoakClient.class, ""))
+                                .play(rounds);
+                    } catch (RuntimeException | AssertionError e) {
+                        System.out.println(cluster.logs());
+                        throw e;
+                    }
+                });
+    }
+
+    private static void publishBalancers(SoakCluster cluster) {
+        SecretFile.write(
+                cluster.client.path(SoakClient.BALANCERS),
+                String.join("\n", cluster.offeredBalancers()));
+    }
+
+    private static final class Run {
+        private static final String ROW = "%-34s %7s %9s %7s %12s %9s %4s%n";
+
+        private final SoakCluster cluster;
+        private final Running traffic;
+        private final Host victim;
+        private final StringBuilder table =
+                new StringBuilder(
+                        ROW.formatted(
+                                "step",
+                                "seconds",
+                                "requests",
+                                "failed",
+                                "lost power",
+                                "VPN conns",
+                                "cut"));
+        private final List<String> failures = new ArrayList<>();
+        private int reported;
+        private boolean powerLost;
+
+        Run(SoakCluster cluster, Running traffic) {
+            this.cluster = cluster;
+            this.traffic = traffic;
+            this.victim = cluster.workers.getLast();
+        }
+
+        void play(int rounds) {
+            until(
+                    "traffic flows",
+                    () ->
+                            traffic.output().contains("xray ok")
+                                    && traffic.output().contains("sing-box ok"));
+            for (int round = 1; round <= rounds; round++) {
+                round(round % 2 == 1 ? "green" : "blue");
+                if (rounds > 1) {
+                    step("worker returns, instances spread", this::powerOn);
+                    powerLost = false;
+                }
+            }
+            step("downloads finish", this::finish);
+            System.out.print(table);
+            assertThat(failures).isEmpty();
+            until("all bytes are counted", () -> cluster.bytesCounted() >= cluster.bytesServed());
+            System.out.printf(
+                    "bytes served %,d, counted %,d%n",
+                    cluster.bytesServed(), cluster.bytesCounted());
+            assertThat(cluster.bytesCounted()).isEqualTo(cluster.bytesServed());
+        }
+
+        private void round(String image) {
+            Host systemd = cluster.workers.getFirst();
+            step(
+                    "kill -9 of two agents",
+                    () ->
+                            cluster.workers.subList(0, 2).parallelStream()
+                                    .forEach(
+                                            worker ->
+                                                    cluster.replaceAgent(worker, "kill -9 AGENT")));
+            step(
+                    "systemctl restart covey",
+                    () -> cluster.replaceAgent(systemd, "systemctl restart covey"));
+            assertThat(systemd.run("systemctl list-units --type=scope")).contains("covey-xray-");
+            step("drain and resume", this::drainAndResume);
+            step("grow to 6", () -> resize(6));
+            step("shrink to 3", () -> resize(3));
+            step("new image", () -> cluster.covey("cluster rollout web --image " + image));
+            step("worker loses power", this::powerOff);
+        }
+
+        private void drainAndResume() {
+            List<String> before = cluster.offeredBalancers();
+            Host worker =
+                    cluster.workers.stream()
+                            .filter(each -> before.contains(each.address()))
+                            .findFirst()
+                            .orElseThrow();
+            cluster.covey("node drain " + worker.name());
+            until(
+                    "it is drained",
+                    () ->
+                            !cluster.web().path("balancers").toString().contains(worker.address())
+                                    && !hasInstance(worker));
+            cluster.covey("node resume " + worker.name());
+            until("its balancer is back", () -> cluster.offeredBalancers().equals(before));
+        }
+
+        private void resize(int size) {
+            cluster.covey("cluster update web --min %1$d --max %1$d".formatted(size));
+            until(size + " instances", () -> hasSize(size));
+        }
+
+        private void powerOff() {
+            until("it has an instance", () -> hasInstance(victim));
+            powerLost = true;
+            victim.powerOff();
+            until("its instances are replaced", () -> !hasInstance(victim) && hasSize(3));
+        }
+
+        private void powerOn() {
+            cluster.powerOn(victim);
+            until("instances are spread again", () -> hasInstance(victim) && hasSize(3));
+        }
+
+        private void finish() {
+            cluster.client.run("touch /root/stop");
+            cluster.internet.run(": < /dev/tcp/127.0.0.1/82");
+            assertThat(traffic.await(Duration.ofMinutes(2))).isZero();
+            assertThat(traffic.output()).doesNotContain("Exception in thread");
+        }
+
+        private boolean hasSize(int size) {
+            JsonNode web = cluster.web();
+            return web.path("answering").asInt() == size && web.path("instances").size() == size;
+        }
+
+        private boolean hasInstance(Host worker) {
+            return cluster.web()
+                    .path("instances")
+                    .findValuesAsString("nodeName")
+                    .contains(worker.name());
+        }
+
+        private void step(String title, Runnable fault) {
+            long begun = System.nanoTime();
+            fault.run();
+            String output = traffic.output();
+            int end = output.lastIndexOf('\n') + 1;
+            List<String> lines = output.substring(reported, end).lines().toList();
+            reported = end;
+            List<String> failed = lines.stream().filter(line -> !line.endsWith(" ok")).toList();
+            List<String> unexcused =
+                    failed.stream()
+                            .filter(
+                                    line ->
+                                            !(powerLost
+                                                    && line.contains("<" + victim.address() + ">")))
+                            .toList();
+            unexcused.forEach(line -> failures.add(title + ": " + line));
+            table.append(
+                    ROW.formatted(
+                            title,
+                            Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
+                            lines.size() - vpn(lines),
+                            unexcused.size() - vpn(unexcused),
+                            failed.size() - unexcused.size(),
+                            vpn(lines),
+                            vpn(unexcused)));
+        }
+
+        private static long vpn(List<String> lines) {
+            return lines.stream()
+                    .filter(line -> line.startsWith("xray") || line.startsWith("sing-box"))
+                    .count();
+        }
+    }
+}

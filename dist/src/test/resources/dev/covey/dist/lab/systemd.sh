@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Runs systemd as the first process of a new PID namespace on a host. It gets a control group of its
+# own as its root and none of the machine's units, so it touches nothing outside the host.
+# usage: systemd.sh GROUP
+set -eu
+controllers=(cpu cpuacct cpuset memory devices freezer blkio pids systemd)
+
+mount_groups() {
+    mount -t tmpfs cgroup /sys/fs/cgroup
+    for each in "${controllers[@]}"; do
+        mkdir "/sys/fs/cgroup/$each"
+        mount -t cgroup -o "${each/systemd/none,name=systemd}" cgroup "/sys/fs/cgroup/$each"
+    done
+}
+
+if [ $$ = 1 ]; then
+    umount -R /sys/fs/cgroup
+    mount_groups
+    mount -o remount,bind,ro /sys
+    mount -o bind,ro /proc/sys /proc/sys
+    mount --bind /proc/sys/net /proc/sys/net && mount -o remount,bind,rw /proc/sys/net
+    [ ! -e /dev/console ] || mount --bind /dev/null /dev/console
+    mount --make-rshared /
+    exec env -i container=lab /lib/systemd/systemd --log-target=null
+fi
+
+for units in /etc/systemd/system /lib/systemd/system /lib/systemd/system-generators; do
+    mount -t tmpfs units "$units"
+done
+for target in default sysinit basic multi-user; do
+    echo '[Unit]' >"/etc/systemd/system/$target.target"
+done
+printf '[Manager]\nDefaultEnvironment="%s" "%s" "%s"\n' "JAVA_HOME=$JAVA_HOME" \
+    "COVEY_JAVA_OPTS=$COVEY_JAVA_OPTS" "COVEY_XRAY=$COVEY_XRAY" >/etc/systemd/system.conf
+mkdir /etc/systemd/system/service.d
+printf '[Service]\nStandardOutput=append:/var/log/units.log\n' \
+    >/etc/systemd/system/service.d/log.conf
+
+mount_groups
+for each in "${controllers[@]}"; do
+    group=/sys/fs/cgroup/$each$(sed -n "s/.*[:=]$each://p" /proc/self/cgroup)/$1
+    mkdir "$group"
+    if [ "$each" = cpuset ]; then
+        cp "$group"/../cpuset.{cpus,mems} "$group"
+    fi
+    echo $$ >"$group/cgroup.procs"
+done
+exec unshare --cgroup --pid --fork --mount-proc bash "$0"
