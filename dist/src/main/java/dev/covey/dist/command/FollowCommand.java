@@ -4,6 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Role;
 import dev.covey.pki.join.JoinString;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 
 /** Joins a cluster as a copy of it that never votes. */
@@ -19,7 +20,7 @@ final class FollowCommand extends JoinCommand {
                     new Problem.Conflict(
                             "not_for_observers",
                             "Expected a join string for an observer, but this one is for %s. Make one with 'covey join-info --role observer', or use 'covey join'."
-                                    .formatted(string.roles())));
+                                    .formatted(new TreeSet<>(string.roles()))));
         }
     }
 }

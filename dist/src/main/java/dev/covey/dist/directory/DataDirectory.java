@@ -125,7 +125,10 @@ public final class DataDirectory {
                         return List.of();
                     }
                     try (Stream<Path> each = Files.list(all)) {
-                        return each.map(DataDirectory::new).filter(DataDirectory::inUse).toList();
+                        return each.sorted()
+                                .map(DataDirectory::new)
+                                .filter(DataDirectory::inUse)
+                                .toList();
                     }
                 });
     }

@@ -10,11 +10,18 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one JSON mapper of Covey. Immutable; safe from any thread. */
+/**
+ * The one JSON mapper of Covey. Immutable; safe from any thread.
+ *
+ * <p>Maps and sets are written sorted, so equal records give equal bytes in every JVM, and the
+ * bytes can be hashed or compared. A tree keeps the order in which it was built.
+ */
 public final class Json {
 
     private static final int DEEPEST = 32;
@@ -45,6 +52,8 @@ public final class Json {
         private static JsonMapper.Builder builder() {
             return JsonMapper.builder(FACTORY)
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
                     .annotationIntrospector(new EnumWords());
         }
     }

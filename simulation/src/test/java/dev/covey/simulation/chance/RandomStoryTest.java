@@ -3,11 +3,16 @@ package dev.covey.simulation.chance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.simulation.store.Flaw;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,6 +44,46 @@ final class RandomStoryTest {
     @Test
     void theSameSeedTellsTheSameStory() {
         assertThat(RandomStory.play(7, Flaw.NONE)).isEqualTo(RandomStory.play(7, Flaw.NONE));
+    }
+
+    /**
+     * Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on
+     * it.
+     */
+    @Test
+    void anotherJvmTellsTheSameStory(@TempDir Path directory) throws Exception {
+        Path told = directory.resolve("story");
+        Path log = directory.resolve("log");
+        Process other =
+                new ProcessBuilder(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                OtherJvm.class.getName(),
+                                told.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            assertThat(other.waitFor(Duration.ofMinutes(5))).isTrue();
+            assertThat(told).as(Files.readString(log)).hasContent(OtherJvm.story());
+        } finally {
+            other.destroyForcibly();
+        }
+    }
+
+    static final class OtherJvm {
+        private OtherJvm() {}
+
+        public static void main(String[] arguments) throws IOException {
+            Files.writeString(Path.of(arguments[0]), story());
+        }
+
+        static String story() {
+            return RandomStory.play(7, Flaw.NONE).toString().replace(", ", "\n");
+        }
     }
 
     @ParameterizedTest

@@ -34,6 +34,7 @@ import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.resource.Resources;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -107,7 +108,7 @@ public final class Shapes {
         shape.put("generation", meta.generation());
         shape.put("createdAt", meta.createdAt().toString());
         ObjectNode labels = shape.putObject("labels");
-        meta.labels().forEach(labels::put);
+        new TreeMap<>(meta.labels()).forEach(labels::put);
         shape.put("revision", resource.revision());
         return shape;
     }
