@@ -8,6 +8,7 @@ import dev.covey.pki.Randomness;
 import dev.covey.pki.ca.Authority;
 import dev.covey.pki.ca.CertificateOrder;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.Pem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +70,13 @@ final class FakeMaster implements AutoCloseable {
             String id = "11111111-2222-3333-4444-555555555555";
             Authority authority = Authority.make(id, Instant.now(), chance);
             P256Key key = P256Key.make();
-            var order = CertificateOrder.node(id, id, key.publicKey(), Set.of(), Set.of());
+            var order =
+                    new CertificateOrder(
+                            PeerName.server(id, id),
+                            key.publicKey(),
+                            Set.of(),
+                            Set.of(),
+                            Duration.ofDays(1));
             var chain = authority.issue(order, Instant.now(), chance);
             server.setHttpsConfigurator(new HttpsConfigurator(context(key, chain)));
             server.createContext("/", this::handle);

@@ -1,6 +1,7 @@
 package dev.covey.cli.client;
 
 import dev.covey.pki.tls.Tls;
+import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -14,13 +15,14 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Opens TLS connections to a master. With the cluster's CA file it accepts any certificate that
- * this CA signed, whatever its name, because nodes change names and addresses. Without one it uses
- * the machine's trust store and verifies the host name.
+ * Opens TLS connections to a master. With the cluster's CA file it accepts any master's certificate
+ * that this CA signed, whatever its name, because nodes change names and addresses. Without one it
+ * uses the machine's trust store and verifies the host name.
  */
 final class TlsDialer {
 
@@ -44,10 +46,19 @@ final class TlsDialer {
             SSLSocket tls = (SSLSocket) factory.createSocket(tcp, host, port, true);
             tls.setSSLParameters(caFile.isPresent() ? Tls.clusterClient() : verifyingName(tls));
             tls.startHandshake();
+            requireMaster(tls);
             return tls;
         } catch (IOException e) {
             tcp.close();
             throw e;
+        }
+    }
+
+    /** Workers listen on the same port with a certificate of the same CA, and must get no token. */
+    private static void requireMaster(SSLSocket tls) throws SSLPeerUnverifiedException {
+        X509Certificate leaf = (X509Certificate) tls.getSession().getPeerCertificates()[0];
+        if (PeerName.of(leaf).filter(name -> name.kind() != PeerName.Kind.SERVER).isPresent()) {
+            throw new SSLPeerUnverifiedException("the node at this address is not a master");
         }
     }
 
