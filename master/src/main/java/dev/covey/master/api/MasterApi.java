@@ -49,6 +49,7 @@ import dev.covey.master.api.resource.RouteEndpoints;
 import dev.covey.master.api.resource.SessionEndpoints;
 import dev.covey.master.api.resource.StatusEndpoint;
 import dev.covey.master.api.resource.SubscriptionEndpoint;
+import dev.covey.master.api.resource.SubscriptionRelayEndpoints;
 import dev.covey.master.api.resource.Transfer;
 import dev.covey.master.api.resource.UserEndpoints;
 import dev.covey.master.api.resource.WebhookEndpoints;
@@ -333,6 +334,10 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new RouteEndpoints(desk, lists).endpoints());
             all.addAll(new UserEndpoints(desk, lists, trust.seals(), subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
+            var relay =
+                    new SubscriptionRelayEndpoints(
+                            reader, subscriptions, trust.keys(), machine.time(), machine.ids());
+            all.addAll(relay.endpoints());
             return all;
         }
 

@@ -46,7 +46,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
                 case NODE -> NODE;
                 case SERVER -> CONSOLE;
                 case AUTHORITY -> AUTHORITY;
-                case READER, CLIENT -> BOUGHT;
+                case RELAY, READER, CLIENT -> BOUGHT;
             };
         }
     }

@@ -20,8 +20,20 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
     }
 
+    /** The same with one more header. */
+    public Answer with(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(headers);
+        more.put(name, value);
+        return new Answer(status, more, body);
+    }
+
+    /** The answer to a token that belongs to nobody. */
+    public static Answer notFound() {
+        return refusal(404, "Not found.");
+    }
+
     /** A refusal of one line. */
-    static Answer refusal(int status, String line) {
+    public static Answer refusal(int status, String line) {
         return new Answer(
                 status,
                 Map.of("Content-Type", "text/plain; charset=utf-8", "Cache-Control", "no-store"),

@@ -22,7 +22,7 @@ final class Answers {
     private Answers() {}
 
     /** A subscription for an application. */
-    static Answer file(Profile profile, Format format) {
+    static Answer file(Profile profile, Format format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", format.mediaType());
         headers.put("Content-Disposition", attachment(profile.user() + format.ending()));
@@ -30,6 +30,10 @@ final class Answers {
         headers.put("Profile-Title", "base64:" + base64(profile.title()));
         headers.put("Profile-Update-Interval", UPDATE_HOURS);
         headers.put("Profile-Web-Page-Url", profile.url());
+        String query = request.format().map(_ -> "?format=" + format.word()).orElse("");
+        request.host()
+                .flatMap(profile.urls()::fallbackFor)
+                .ifPresent(url -> headers.put("Fallback-Url", url + query));
         if (!profile.supportUrl().isEmpty()) {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }

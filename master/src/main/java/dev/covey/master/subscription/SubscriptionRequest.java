@@ -8,12 +8,23 @@ import java.util.Optional;
  * @param format the query parameter
  * @param accept the header
  * @param userAgent the header
+ * @param host the header
  */
 public record SubscriptionRequest(
         String token,
         Optional<String> format,
         Optional<String> accept,
-        Optional<String> userAgent) {
+        Optional<String> userAgent,
+        Optional<String> host) {
+
+    /** A request without a Host header. */
+    public SubscriptionRequest(
+            String token,
+            Optional<String> format,
+            Optional<String> accept,
+            Optional<String> userAgent) {
+        this(token, format, accept, userAgent, Optional.empty());
+    }
 
     /** Everything but the token. */
     @Override

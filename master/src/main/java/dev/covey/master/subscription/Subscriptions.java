@@ -5,8 +5,8 @@ import dev.covey.master.rows.Counter;
 import dev.covey.master.subscription.choice.Board;
 import dev.covey.master.subscription.choice.Boards;
 import dev.covey.master.subscription.choice.Choice;
+import dev.covey.master.subscription.choice.LinkOrigins;
 import dev.covey.master.subscription.choice.Pool;
-import dev.covey.master.subscription.choice.Topology;
 import dev.covey.master.subscription.format.Format;
 import dev.covey.master.subscription.format.ShareLinks;
 import dev.covey.master.subscription.format.Wish;
@@ -16,6 +16,7 @@ import dev.covey.master.subscription.profile.Entry;
 import dev.covey.master.subscription.profile.Entry.Notice;
 import dev.covey.master.subscription.profile.Names;
 import dev.covey.master.subscription.profile.Profile;
+import dev.covey.master.subscription.profile.ProfileUrls;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
@@ -54,21 +55,28 @@ public final class Subscriptions {
 
     /** Answers GET; for HEAD the caller leaves out the body. */
     public Answer answer(SubscriptionRequest request) {
-        View view = views.get();
-        Optional<Resource<UserSpec, UserStatus>> user = Directory.find(view, request.token());
-        if (user.isEmpty()) {
-            return Answer.refusal(404, "Not found.");
-        }
-        Optional<Wish> wish = Wish.of(request.format(), request.accept(), request.userAgent());
-        if (wish.isEmpty()) {
-            String words = Format.words() + ", " + Wish.PAGE;
-            return Answer.refusal(400, "Expected format to be one of " + words + ".");
-        }
         try {
-            return render(wish.get(), profile(view, user.get(), request.token()));
+            return find(views.get(), request.token())
+                    .map(profile -> render(request, profile))
+                    .orElseGet(Answer::notFound);
         } catch (ProblemException e) {
-            LOG.error("subscription of user {}: {}", user.get().id(), e.problem().message());
             return Answer.refusal(503, "This subscription cannot be made now. Ask for help.");
+        }
+    }
+
+    /**
+     * Returns the profile that a token opens in a view.
+     *
+     * @throws ProblemException if the user's secrets cannot be opened
+     */
+    public Optional<Profile> find(View view, String token) {
+        Optional<Resource<UserSpec, UserStatus>> user = Directory.find(view, token);
+        try {
+            return user.map(found -> profile(view, found, token));
+        } catch (ProblemException e) {
+            LOG.error(
+                    "subscription of user {}: {}", user.orElseThrow().id(), e.problem().message());
+            throw e;
         }
     }
 
@@ -90,13 +98,19 @@ public final class Subscriptions {
                                                 line.server().name(),
                                                 ShareLinks.link(line.server())))
                         .toList();
-        return new UserLinks(url(board.topology(), token), links);
+        return new UserLinks(url(board.topology().origins().primary(), token), links);
     }
 
-    private static Answer render(Wish wish, Profile profile) {
-        return switch (wish) {
+    /** Writes a profile in the format that a request asks for. */
+    public static Answer render(SubscriptionRequest request, Profile profile) {
+        Optional<Wish> wish = Wish.of(request.format(), request.accept(), request.userAgent());
+        if (wish.isEmpty()) {
+            String words = Format.words() + ", " + Wish.PAGE;
+            return Answer.refusal(400, "Expected format to be one of " + words + ".");
+        }
+        return switch (wish.get()) {
             case Wish.Page _ -> Answers.page(profile, Page.html(profile));
-            case Wish.File(Format format) -> Answers.file(profile, format);
+            case Wish.File(Format format) -> Answers.file(profile, format, request);
         };
     }
 
@@ -104,17 +118,31 @@ public final class Subscriptions {
         Board board = boards.at(view);
         Counter counter = Counter.of(view, user.spec().number());
         Account account = Account.of(user.spec(), counter, time.instant());
+        List<Entry> entries = entries(board, user, account);
         return new Profile(
                 board.topology().title(),
                 board.topology().supportUrl(),
-                url(board.topology(), token),
+                urls(board.topology().origins(), token, entries),
                 user.name(),
                 account,
-                entries(board, user, account));
+                entries);
     }
 
-    private static String url(Topology topology, String token) {
-        return topology.origin() + "/sub/" + token;
+    private static ProfileUrls urls(LinkOrigins origins, String token, List<Entry> entries) {
+        List<String> hosts = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (entry instanceof Entry.Server server) {
+                hosts.add(server.target().host());
+            }
+        }
+        return new ProfileUrls(
+                url(origins.primary(), token),
+                origins.stable(),
+                origins.alternatives(hosts).stream().map(origin -> url(origin, token)).toList());
+    }
+
+    private static String url(String origin, String token) {
+        return origin + "/sub/" + token;
     }
 
     private List<Entry> entries(Board board, Resource<UserSpec, UserStatus> user, Account account) {

@@ -2,6 +2,7 @@ package dev.covey.master.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.subscription.relay.RelayProtocol;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
@@ -106,6 +107,15 @@ final class SubscriptionHttpTest {
         assertThat(now).isNotEqualTo(old);
         assertThat(nobody.get(now).status()).isEqualTo(200);
         assertThat(nobody.get("/sub/").status()).isEqualTo(404);
+    }
+
+    @Test
+    void theRelayEndpointsAreForNodesOnly() {
+        for (String path :
+                List.of(RelayProtocol.LOOKUP, RelayProtocol.CHECK, RelayProtocol.CERTIFICATE)) {
+            assertThat(nobody.post(path, "{}").code()).isEqualTo("not_a_member");
+            assertThat(root.post(path, "{}").code()).isEqualTo("not_a_member");
+        }
     }
 
     @Test

@@ -140,7 +140,7 @@ record CertificateForm(BigInteger serial, Instant from, Instant until) {
                     new KeyPurposeId[] {
                         KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
                     };
-            case SERVER -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
+            case SERVER, RELAY -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
             case READER, CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
             case AUTHORITY -> throw new IllegalArgumentException("an authority is no leaf");
         };

@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /**
  * The directory {@code pki} of a node: {@code node.key}, {@code node.crt}, {@code authorities.crt},
- * and on a master {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next}
- * while the key is being replaced. Each file is replaced as a whole; a crash between two leaves a
- * set that fits together. One process uses a directory.
+ * and {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is
+ * being replaced. Each file is replaced as a whole; a crash between two leaves a set that fits
+ * together. One process uses a directory.
  */
 public final class IdentityDirectory {
 

@@ -10,6 +10,7 @@ import dev.covey.master.subscription.Answer;
 import dev.covey.master.subscription.SubscriptionRequest;
 import dev.covey.master.subscription.Subscriptions;
 import java.util.List;
+import java.util.function.Function;
 
 /** {@code GET /sub/{token}}: who has the token needs nothing else. */
 public final class SubscriptionEndpoint {
@@ -35,14 +36,20 @@ public final class SubscriptionEndpoint {
     }
 
     private Response answer(Call call) {
-        Request request = call.request();
+        return serve(call.request(), call.variable("token"), subscriptions::answer);
+    }
+
+    /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
+    public static Response serve(
+            Request request, String token, Function<SubscriptionRequest, Answer> source) {
         Answer answer =
-                subscriptions.answer(
+                source.apply(
                         new SubscriptionRequest(
-                                call.variable("token"),
+                                token,
                                 request.target().parameter("format"),
                                 request.header("Accept"),
-                                request.header("User-Agent")));
+                                request.header("User-Agent"),
+                                request.header("Host")));
         return new Response(
                 answer.status(), answer.headers(), new Response.Content.Bytes(answer.body()));
     }

@@ -29,8 +29,8 @@ public final class PortPlan {
     public PortPlan(Resources resources, Resource<NodeSpec, NodeStatus> node, String except) {
         this.node = node;
         Ports ports = node.spec().ports();
+        taken.put(ports.https(), "HTTPS");
         if (node.spec().master()) {
-            taken.put(ports.https(), "HTTPS");
             taken.put(ports.agents(), "agents");
             taken.put(ports.raft(), "Raft");
         }

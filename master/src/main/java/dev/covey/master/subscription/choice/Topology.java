@@ -1,6 +1,5 @@
 package dev.covey.master.subscription.choice;
 
-import dev.covey.master.subscription.profile.Target;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InboundSpec;
@@ -22,12 +21,10 @@ import java.util.Optional;
  *
  * @param title shown above the lines
  * @param supportUrl empty for none
- * @param origin scheme, host and port under which this master answers users
+ * @param origins where the cluster answers users
  * @param pools all routes, ordered by name
  */
-public record Topology(String title, String supportUrl, String origin, List<Pool> pools) {
-
-    private static final int HTTPS = 443;
+public record Topology(String title, String supportUrl, LinkOrigins origins, List<Pool> pools) {
 
     /** Copies the list. */
     public Topology {
@@ -66,31 +63,12 @@ public record Topology(String title, String supportUrl, String origin, List<Pool
         return new Topology(
                 cluster.map(Topology::title).orElse("Covey"),
                 cluster.map(c -> c.spec().supportUrl()).orElse(""),
-                origin(nodes, self),
+                LinkOrigins.of(resources, self),
                 pools);
     }
 
     private static String title(Resource<ClusterSpec, ClusterStatus> cluster) {
         String title = cluster.spec().profileTitle();
         return title.isBlank() ? cluster.name() : title;
-    }
-
-    private static String origin(Map<String, Resource<NodeSpec, NodeStatus>> nodes, String self) {
-        return Optional.ofNullable(nodes.get(self))
-                .or(() -> anyMaster(nodes))
-                .map(node -> origin(node.spec()))
-                .orElse("");
-    }
-
-    private static Optional<Resource<NodeSpec, NodeStatus>> anyMaster(
-            Map<String, Resource<NodeSpec, NodeStatus>> nodes) {
-        return nodes.values().stream()
-                .filter(n -> n.spec().master())
-                .min(Comparator.comparing(Resource::id));
-    }
-
-    private static String origin(NodeSpec node) {
-        int port = node.ports().https();
-        return "https://" + Target.inUrl(node.publicAddress()) + (port == HTTPS ? "" : ":" + port);
     }
 }

@@ -41,6 +41,7 @@ public final class Page {
         } else {
             subscription(page, profile);
             lines(page, profile.entries());
+            alternatives(page, profile.urls().alternatives());
         }
         if (!profile.supportUrl().isEmpty()) {
             support(page, profile.supportUrl());
@@ -101,6 +102,18 @@ public final class Page {
                 code(page, link);
                 page.append("</details>\n");
             }
+        }
+        page.append("</section>\n");
+    }
+
+    private static void alternatives(StringBuilder page, List<String> urls) {
+        if (urls.isEmpty()) {
+            return;
+        }
+        page.append("<section>\n<h2>If this link stops working</h2>\n");
+        page.append("<p>Save these links. They lead to the same subscription.</p>\n");
+        for (String url : urls) {
+            page.append("<p class=\"link\"><code>").append(escaped(url)).append("</code></p>\n");
         }
         page.append("</section>\n");
     }

@@ -7,14 +7,14 @@ import java.util.List;
  *
  * @param title shown above the lines
  * @param supportUrl empty for none
- * @param url where it is fetched from: secret
+ * @param urls where it is fetched from: secret
  * @param user the user's name
  * @param entries at least one: servers, or a single notice
  */
 public record Profile(
         String title,
         String supportUrl,
-        String url,
+        ProfileUrls urls,
         String user,
         Account account,
         List<Entry> entries) {
@@ -25,6 +25,11 @@ public record Profile(
         if (entries.isEmpty()) {
             throw new IllegalArgumentException("a profile without entries");
         }
+    }
+
+    /** The URL that users are given. */
+    public String url() {
+        return urls.primary();
     }
 
     /** The user's name and state, nothing that opens anything. */

@@ -7,6 +7,7 @@ import dev.covey.master.subscription.Village;
 import dev.covey.master.subscription.profile.Account;
 import dev.covey.master.subscription.profile.Entry;
 import dev.covey.master.subscription.profile.Profile;
+import dev.covey.master.subscription.profile.ProfileUrls;
 import dev.covey.master.subscription.profile.Target;
 import dev.covey.model.UserStatus.State;
 import dev.covey.pki.Digest;
@@ -30,7 +31,12 @@ class PageTest {
                         10_000_000_000L,
                         Optional.of(Instant.parse("2030-02-03T04:05:06Z")));
         return new Profile(
-                text, support, "https://vpn.example/sub/TOKEN", text, account, List.of(entries));
+                text,
+                support,
+                new ProfileUrls("https://vpn.example/sub/TOKEN", false, List.of()),
+                text,
+                account,
+                List.of(entries));
     }
 
     private static Entry server(String name) {
