@@ -151,7 +151,7 @@ public final class KnownMasters {
     }
 
     /** By address: a host name would take the place of the name that the cluster asks for. */
-    static URI uri(Endpoint master, String path) throws IOException {
+    public static URI uri(Endpoint master, String path) throws IOException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
         return URI.create("https://" + new Endpoint(address, master.port()) + path);
     }

@@ -60,6 +60,7 @@ final class AgentPart implements AutoCloseable {
     private final Surroundings around;
     private final Session session;
     private final Live live = new Live();
+    private final Report report = new Report();
     private final VpnDriver driver;
     private final Permits permits;
     private final Gauge gauge;
@@ -89,7 +90,6 @@ final class AgentPart implements AutoCloseable {
         Desired desired = new Desired();
         DesiredLog log = closing.add(new DesiredLog(directory.resolve("desired"), desired));
         Journal journal = closing.add(new Journal(directory.resolve("journal")));
-        Report report = new Report();
         ClusterTime time = new ClusterTime(around.clock());
         driver = new Drivers(around).vpn();
         Meter meter = new Meter(driver, journal, live, vitals(), report);
@@ -289,6 +289,11 @@ final class AgentPart implements AutoCloseable {
 
     void stopCoreOnClose() {
         coreOnClose = VpnDriver.Core.ENDS;
+    }
+
+    /** Replaces the node's warnings from one source. */
+    void warn(String source, List<String> warnings) {
+        report.warnings(source, warnings);
     }
 
     /** Why it is not ready. */

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +27,11 @@ import org.slf4j.LoggerFactory;
 final class AnswerPort implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AnswerPort.class);
-    private static final int HTTP = 80;
+    static final int HTTP = 80;
     private static final List<String> PLACE = List.of(".well-known", "acme-challenge");
 
     /** Services come from a few places at once. */
-    private static final Bounds BOUNDS =
+    static final Bounds BOUNDS =
             new Bounds(
                     64,
                     8 * 1024,
@@ -69,7 +70,7 @@ final class AnswerPort implements AutoCloseable {
             server =
                     HttpServer.start(
                             new HttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
-                            this::answer,
+                            request -> answer(request, this::known),
                             around.clock(),
                             around.tasks());
             troubled = false;
@@ -81,12 +82,13 @@ final class AnswerPort implements AutoCloseable {
         }
     }
 
-    private Response answer(Request request) {
+    /** Answers a challenge whose token is known, and everything else with 404. */
+    static Response answer(Request request, Function<String, Optional<String>> known) {
         List<String> segments = request.target().segments();
         boolean asked = segments.size() == 3 && segments.subList(0, 2).equals(PLACE);
         return Optional.of(segments)
                 .filter(_ -> asked)
-                .flatMap(path -> known(path.getLast()))
+                .flatMap(path -> known.apply(path.getLast()))
                 .map(text -> text(200, text))
                 .orElseGet(() -> text(404, "There is nothing here.\n"));
     }

@@ -116,6 +116,11 @@ final class Identity {
         masterKeys = Optional.empty();
     }
 
+    /** The key of the HTTPS port. It stays the same when the node changes its role. */
+    P256Key serverKey() {
+        return directory.serverKey();
+    }
+
     /** The key that is to take the place of this node's; the same until it has. */
     P256Key nextKey() {
         return directory.nextKey();

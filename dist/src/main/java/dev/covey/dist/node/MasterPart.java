@@ -385,6 +385,7 @@ final class MasterPart implements MemberPart {
         provisioning.stop();
         SecretFile.delete(around.directory().local());
         api.close();
+        answers.close();
         zone.close();
         agents.close();
         control.close();

@@ -49,7 +49,7 @@ final class Mastership implements AutoCloseable {
     private Optional<AgentPart> agent = Optional.empty();
     private Optional<String> damage = Optional.empty();
     private volatile Optional<MemberPart> part = Optional.empty();
-    private Optional<Probes> probes = Optional.empty();
+    private Optional<WorkerHttpsPort> workerPort = Optional.empty();
     private Optional<Tasks> tasks = Optional.empty();
 
     private long notBefore;
@@ -77,7 +77,7 @@ final class Mastership implements AutoCloseable {
     void accompany(AgentPart running) {
         agent = Optional.of(running);
         if (!around.node().master()) {
-            probes = Probes.start(around, running);
+            openWorkerPort();
         }
     }
 
@@ -142,6 +142,7 @@ final class Mastership implements AutoCloseable {
             }
             // What is left of an earlier time as a master must not vote.
             around.directory().eraseMaster();
+            WorkerHttpsPort.deleteCopies(around);
             become(before.with(roles));
             start();
             trouble.accept(List.of());
@@ -150,19 +151,24 @@ final class Mastership implements AutoCloseable {
             trouble.accept(List.of("It cannot become a master. " + e.problem().message()));
             notBefore = around.clock().nanos() + AGAIN.toNanos();
             become(before);
-            probes = agent.flatMap(running -> Probes.start(around, running));
+            openWorkerPort();
         }
     }
 
     private void standDown() {
         LOG.info("this node is a master no longer");
+        store().ifPresent(store -> WorkerCertificates.inherit(around, store.view()));
         stop();
         Set<Role> roles = new HashSet<>(around.node().roles());
         roles.remove(Role.MASTER);
         roles.add(Role.WORKER);
         become(around.node().with(roles));
         giveUp();
-        probes = agent.flatMap(running -> Probes.start(around, running));
+        openWorkerPort();
+    }
+
+    private void openWorkerPort() {
+        workerPort = agent.map(running -> new WorkerHttpsPort(around, links, running));
     }
 
     /** A node that is no master keeps nothing that only masters have. */
@@ -210,8 +216,8 @@ final class Mastership implements AutoCloseable {
 
     /** Answers no more questions about the agent, which is about to end. */
     void closeProbes() {
-        probes.ifPresent(Probes::close);
-        probes = Optional.empty();
+        workerPort.ifPresent(WorkerHttpsPort::close);
+        workerPort = Optional.empty();
     }
 
     @Override

@@ -1,79 +1,46 @@
 package dev.covey.dist.node;
 
-import dev.covey.dist.probe.Page;
-import dev.covey.dist.probe.Pages;
+import dev.covey.master.api.http.Request;
+import dev.covey.master.api.http.Response;
 import dev.covey.model.json.Json;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.Tls;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What programs on this machine may ask a node that is no master: {@code /healthz}, {@code /readyz}
  * and {@code /metrics}, by HTTPS on loopback, on the port where a master has its API; so one check
- * fits every node. Serves with the JDK's own small server: a worker has no other. Safe from any
- * thread.
+ * fits every node. Safe from any thread.
  */
-final class Probes implements AutoCloseable {
+final class Probes {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
-
-    private final Pages pages;
     private final AgentPart agent;
     private final String node;
     private final String role;
 
-    /** Starts them; a node whose port is taken goes without, and its log says so. */
-    static Optional<Probes> start(Surroundings around, AgentPart agent) {
-        int port = around.node().ports().https();
-        try {
-            return Optional.of(new Probes(around, agent, port));
-        } catch (IOException e) {
-            LOG.warn(
-                    "Expected to serve /healthz on 127.0.0.1:{}, but: {}. The node runs without."
-                            + " Free the port and restart it.",
-                    port,
-                    e.getMessage());
-            return Optional.empty();
-        }
-    }
-
-    private Probes(Surroundings around, AgentPart agent, int port) throws IOException {
+    Probes(Surroundings around, AgentPart agent) {
         this.agent = agent;
         this.node = around.node().name().replace("\\", "\\\\").replace("\"", "\\\"");
         this.role = around.node().witness() ? "witness" : "worker";
-        SSLContext tls =
-                Tls.context(
-                        new LiveKeys(around.identity().member()),
-                        DatedTrust.ofServers(around.identity()::authorities, around.clock()));
-        var address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
-        this.pages = Pages.secure(address, tls, around.tasks(), this::page);
     }
 
-    private Page page(URI asked) {
-        return switch (asked.getPath()) {
-            case "/healthz" -> Page.json(200, "{\"status\":\"ok\"}");
-            case "/readyz" -> ready(asked);
-            case "/metrics" -> Page.figures(figures());
-            default -> Page.none();
+    Response answer(Request request) {
+        return switch (request.target().path()) {
+            case "/healthz" -> Response.json(Json.object().put("status", "ok"));
+            case "/readyz" -> ready(request);
+            case "/metrics" ->
+                    Response.of(
+                            200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(figures()));
+            default -> WorkerRoutes.notFound();
         };
     }
 
     /** Asked for the active master, which this is not, it is never ready. */
-    private Page ready(URI asked) {
+    private Response ready(Request request) {
         boolean ready = agent.ready();
-        boolean wrong = String.valueOf(asked.getQuery()).contains("active=true");
+        boolean wrong = request.target().parameter("active").equals(Optional.of("true"));
         ObjectNode body = Json.object().put("role", role).put("active", agent.master());
         body.put("why", ready ? "" : agent.why());
-        return Page.json(ready && !wrong ? 200 : 503, Json.text(body));
+        return Response.json(ready && !wrong ? 200 : 503, body);
     }
 
     private String figures() {
@@ -100,10 +67,5 @@ final class Probes implements AutoCloseable {
 
     private void figure(StringBuilder text, String name, double value) {
         text.append("# TYPE %s gauge\n%s{node=\"%s\"} %s\n".formatted(name, name, node, value));
-    }
-
-    @Override
-    public void close() {
-        pages.close();
     }
 }

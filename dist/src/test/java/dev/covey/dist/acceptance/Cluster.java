@@ -201,6 +201,21 @@ final class Cluster {
         masters.values().forEach(running -> running.signal("KILL"));
     }
 
+    /** Kills the node on a host that began as a master, and starts it again. */
+    void restart(Host host) {
+        kill(host);
+        process(host).await(SOON);
+        startMaster(host);
+    }
+
+    Machines machines() {
+        return machines;
+    }
+
+    List<Host> workers() {
+        return workers;
+    }
+
     void startMaster(Host host) {
         masters.put(host, machines.start(host, "again", "server"));
     }

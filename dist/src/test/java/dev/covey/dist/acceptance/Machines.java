@@ -10,6 +10,7 @@ import dev.covey.dist.lab.Lab;
 import dev.covey.dist.lab.Running;
 import dev.covey.dist.lab.Shell;
 import dev.covey.dist.lab.Wall;
+import dev.covey.model.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
@@ -137,6 +139,24 @@ final class Machines {
      */
     boolean writes(Host host, String route) {
         return exit(host, "route create " + route) == 0 || exit(host, "route show " + route) == 0;
+    }
+
+    /**
+     * Moves the management from the active master to a worker, and waits until the old master is a
+     * worker.
+     */
+    void swap(Host from, Host to) {
+        String started = value(from, "master swap %s -o json".formatted(to.name()));
+        String id = Json.readTree(Json.utf8(started)).path("id").asString();
+        Function<Host, String> state =
+                host -> asked(host, "operations/" + id).at("/status/state").asString();
+        Cluster.until("the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
+        String code = value(from, "operation show %s --code".formatted(id));
+        covey(from, "operation confirm --no-wait %s %s".formatted(id, code));
+        Cluster.until("the swap succeeds", () -> state.apply(to).equals("Succeeded"));
+        Cluster.until(
+                from.name() + " is a worker",
+                () -> from.run("curl -sk -m 5 https://127.0.0.1:8443/readyz").contains("worker"));
     }
 
     /** What the API answers about something of the cluster, such as {@code nodes}. */

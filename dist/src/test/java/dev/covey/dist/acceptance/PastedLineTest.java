@@ -153,7 +153,7 @@ final class PastedLineTest {
         assertThat(bare.exitOf(SOON, ask + "/readyz?active=true")).isNotZero();
         assertThat(bare.run(ask + "/metrics")).contains("covey_ready{node=\"bare\"} 1.0");
         assertThat(bare.exitOf(SOON, ask + "/v1/clusters")).isNotZero();
-        assertThat(master.exitOf(SOON, "curl -sk -m 5 https://10.77.0.2:8443/healthz"))
+        assertThat(master.exitOf(SOON, "curl -fsk -m 5 https://10.77.0.2:8443/healthz"))
                 .as("others may not ask")
                 .isNotZero();
         String memory = bare.run("grep VmRSS /proc/$(cat /var/lib/covey/lock)/status");

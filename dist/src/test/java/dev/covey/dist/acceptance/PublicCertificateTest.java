@@ -28,6 +28,12 @@ final class PublicCertificateTest {
                 });
     }
 
+    @Test
+    void aFormerMasterOrdersACertificateForItsOwnName() {
+        String pebble = Machines.program("pebble", "COVEY_PEBBLE");
+        Machines.play(machines -> new Town(machines).swapKeepsLinkTrusted(pebble));
+    }
+
     private static final class Town {
         private final Machines machines;
         private final Host one;
@@ -72,6 +78,39 @@ final class PublicCertificateTest {
             bothShow("covey");
             aShopHasOneToo();
             theShopHasAName();
+        }
+
+        void swapKeepsLinkTrusted(String pebble) {
+            start(pebble);
+            service.run(
+                    "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem"
+                            + " https://127.0.0.1:15000/roots/0");
+            Machines.ready(
+                    one,
+                    machines.start(one, "first", "create lab --public-address one.example.org"));
+            machines.covey(one, "cert acme --agree " + SERVICE);
+            String string = machines.value(one, "join-info --role worker");
+            Machines.ready(two, machines.start(two, "join", "join --node-name two " + string));
+            machines.covey(one, "user create anna");
+            String fetch =
+                    "curl -fs -m 15 --cacert /root/root.pem "
+                            + machines.value(one, "user link anna");
+            until("the master is trusted", () -> service.exitOf(SHORT, fetch) == 0);
+
+            machines.swap(one, two);
+
+            assertThat(service.exitOf(SHORT, fetch.replace("-fs", "-s")))
+                    .as("trusted at once")
+                    .isZero();
+            until(
+                    "it has replaced the masters' key",
+                    () ->
+                            one.exitOf(
+                                            SHORT,
+                                            "cd /var/lib/covey/pki && test -e acme.pem -a ! -e"
+                                                    + " acme-inherited.pem")
+                                    == 0);
+            until("the worker is trusted", () -> service.exitOf(SHORT, fetch) == 0);
         }
 
         /** Nobody runs its instances here: who leads to them answers the service. */

@@ -49,6 +49,7 @@ final class Story {
         chapter("what was sent is counted", this::everythingIsCounted);
         chapter("all masters die, a worker reboots", this::allMastersDieAndAWorkerReboots);
         chapter("masters come back, counters arrive", this::mastersComeBack);
+        chapter("a link outlives two master swaps", () -> new OldLinkChapter(cluster, app).run());
     }
 
     private static void chapter(String title, Runnable events) {
