@@ -28,6 +28,8 @@ export const create: Handler = ({ world, body }) => {
     keypair: String(body["keypair"] ?? ""),
     address: addressIn(world, network),
     userData: Boolean(body["userData"]),
+capabilities: body["capabilities"] ?? [],
+maxProcesses: body["maxProcesses"] ?? 2048,
     status: { state: "Pending", node: "", nodeName: "", why: "", before: "", beforeName: "" },
   });
   world.later(600, () => settle(world, row.id));

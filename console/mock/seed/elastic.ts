@@ -32,6 +32,8 @@ export function addElastic(world: World, name: string, wish: Wish): Row {
     backendNetwork: "",
     keypair: "",
     userData: false,
+    capabilities: [],
+    maxProcesses: 2048,
     image: image.id,
     imageName: image.name,
     flavor: "small",

@@ -14,6 +14,7 @@ import { BastionFields, noBastion } from "./BastionFields";
 import { EntranceFields, NameFields } from "./EntranceFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
+import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
 import { SizeFields } from "./SizeFields";
 import { StartFields, startOf } from "./StartFields";
 import { isFixed, sizeOf } from "./size";
@@ -31,7 +32,7 @@ const RARE = new Set([
   "createBastion",
   "bastionImage",
   "environment",
-  "userData",
+  "userData", "maxProcesses",
 ]);
 
 const FIRST = {
@@ -52,6 +53,7 @@ const FIRST = {
   tlsPort: "",
   environment: "",
   userData: "",
+...DEFAULT_PRIVILEGES,
   scaleOutThreshold: "70",
   scaleInThreshold: "20",
 };
@@ -155,7 +157,8 @@ export default function NewElastic(props: { onClose(): void }) {
         />
         <NameFields fields={fields} set={set} problem={problem} cloud={cloud} />
         <StartFields fields={fields} set={set} problem={problem} cloud={cloud} />
-        <FieldRow>
+        {cloud === "" ? <PrivilegeFields fields={fields} set={set} problem={problem} /> : null}
+<FieldRow>
           {threshold("scaleOutThreshold", "More above")}
           {threshold("scaleInThreshold", "Fewer below")}
         </FieldRow>
@@ -181,7 +184,7 @@ function bodyOf(fields: typeof FIRST & { image: string; flavor: string }): objec
   const { name, cloud, image, flavor, backendNetwork, keypair, healthPath } = fields;
   return {
     name: name.trim(),
-    ...(cloud === "" ? {} : { cloud }),
+    ...(cloud === "" ? privilegesOf(fields) : { cloud }),
     image,
     flavor,
     backendNetwork,

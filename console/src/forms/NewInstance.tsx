@@ -8,6 +8,7 @@ import { AccessFields } from "./AccessFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
 import { PlaceFields, placeOf } from "./PlaceFields";
+import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
 import { StartFields, startOf } from "./StartFields";
 import { PORT_ERROR, parsePort } from "./inbound";
 import { fieldError } from "./useAction";
@@ -29,7 +30,7 @@ const CLASSES = [
 ] as const;
 
 /** Those behind "More". */
-const RARE = ["node", "prefer", "apart", "together", "environment", "userData"];
+const RARE = ["node", "prefer", "apart", "together", "environment", "userData", "maxProcesses"];
 
 export default function NewInstance(props: { onClose(): void }) {
   const images = useItems("images").items;
@@ -50,6 +51,7 @@ export default function NewInstance(props: { onClose(): void }) {
     together: "",
     environment: "",
     userData: "",
+    ...DEFAULT_PRIVILEGES,
   });
   const [portError, setPortError] = useState<string>();
   const action = useCreate("instances", paths.instances, props.onClose);
@@ -63,7 +65,7 @@ export default function NewInstance(props: { onClose(): void }) {
     setPortError(wrong ? PORT_ERROR : undefined);
     if (!wrong) {
       const ports = published ? [port] : [];
-      const more = { ...placeOf(fields), ...startOf(fields) };
+      const more = { ...placeOf(fields), ...startOf(fields), ...privilegesOf(fields) };
       void action.run({ ...given, ...more, name: name.trim(), ports });
     }
   }
@@ -115,6 +117,7 @@ export default function NewInstance(props: { onClose(): void }) {
       <More label="More" wrong={RARE.includes(action.problem?.field ?? "")}>
         <PlaceFields fields={fields} set={set} onOnly={set("only")} problem={action.problem} />
         <StartFields fields={fields} set={set} problem={action.problem} />
+        <PrivilegeFields fields={fields} set={set} problem={action.problem} />
       </More>
     </FormDialog>
   );

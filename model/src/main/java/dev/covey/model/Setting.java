@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param keypair whose key can log in: its id on workers, its name in a cloud; empty for none
  * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the
  *     environment is
+ * @param privileges what its container may do; always the default in a cloud
  */
 public record Setting(
-        String cloud, String network, String address, String keypair, Optional<Sealed> userData) {
+        String cloud, String network, String address, String keypair, Optional<Sealed> userData, ContainerPrivileges privileges) {
 
     /** On any worker, with nothing. */
     public static final Setting NONE = new Setting("", "", "", "", Optional.empty());
@@ -24,7 +25,14 @@ public record Setting(
 
     private static final int LONGEST = 255;
 
-    public Setting {
+    /** With the default privileges. */
+public Setting(String cloud, String network, String address, String keypair, Optional<Sealed> userData) {
+this(cloud, network, address, keypair, userData, ContainerPrivileges.DEFAULT);
+}
+
+public Setting {
+// Absent from rows that the previous version wrote.
+privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
         Check.text("cloud", cloud, 0, Check.LONGEST_ID);
         Check.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, LONGEST);
         Check.text("keypair", keypair, 0, LONGEST);
@@ -42,11 +50,11 @@ public record Setting(
 
     /** The same with other user data. */
     public Setting with(Sealed other) {
-        return new Setting(cloud, network, address, keypair, Optional.of(other));
+        return new Setting(cloud, network, address, keypair, Optional.of(other), privileges);
     }
 
     /** The same with an address of its own. */
     public Setting at(String own) {
-        return new Setting(cloud, network, own, keypair, userData);
+        return new Setting(cloud, network, own, keypair, userData, privileges);
     }
 }

@@ -344,4 +344,17 @@ final class KeeperTest {
         assertThat(step()).isEqualTo("failed");
         assertThat(engine.runs()).isFalse();
     }
+
+    @Test
+    void aRunningContainerIsNotRestartedWhenNewMastersAddLimits() {
+        Engine.Container old = new Engine.Container("of-the-previous-version", true, 0);
+        engine.containers.put("a", old);
+        Item item = item(true);
+        want(
+                item.toBuilder()
+                        .setInstance(item.getInstance().toBuilder().setMaxProcesses(9))
+                        .build());
+        assertThat(step()).isEqualTo("active");
+        assertThat(engine.containers).containsEntry("a", old);
+    }
 }

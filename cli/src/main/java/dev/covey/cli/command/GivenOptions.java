@@ -1,6 +1,7 @@
 package dev.covey.cli.command;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,11 +27,37 @@ final class GivenOptions {
             description = "A script that runs first if it begins with #!, else for cloud-init.")
     @Nullable Path userData;
 
+    @Option(
+            names = "--cap-add",
+            paramLabel = "CAPABILITY",
+            split = ",",
+            description = "Grants MKNOD or NET_RAW, which are dropped by default; '' for neither.")
+    @Nullable List<String> capabilities;
+
+    @Option(
+            names = "--max-processes",
+            paramLabel = "N",
+            description = "The limit on its processes and threads (2048).")
+    @Nullable Integer maxProcesses;
+
+    private @Nullable List<String> capabilities() {
+        return capabilities == null
+                ? null
+                : capabilities.stream().filter(name -> !name.isBlank()).toList();
+    }
+
     /** The fields of the API. */
     ObjectNode body() {
         return Api.body(
-                "backendNetwork", network,
-                "keypair", keypair,
-                "userData", userData == null ? null : TextFile.read(userData));
+                "backendNetwork",
+                network,
+                "keypair",
+                keypair,
+                "capabilities",
+                capabilities(),
+                "maxProcesses",
+                maxProcesses,
+                "userData",
+                userData == null ? null : TextFile.read(userData));
     }
 }

@@ -16,6 +16,7 @@ final class InstancesTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
+private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
 
     /** Gives the window another size once something runs in it. */
     private static final String RESIZE = "(sleep 2; stty -F /dev/tty cols 132 rows 43)";
@@ -75,7 +76,7 @@ final class InstancesTest {
                     () ->
                             machines.exit(master, create("a", "--apart web --env GREETING=hello"))
                                     == 0);
-            machines.covey(master, create("b", "--apart web"));
+            machines.covey(master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
             assertThat(machines.tried(master, create("c", "--apart web")))
                     .contains("No worker can take it", "2 with another 'web'");
             serves("a");
@@ -85,7 +86,9 @@ final class InstancesTest {
             assertThat(machines.tried(master, "node remove one --yes"))
                     .contains("Delete them first");
 
-            oneWritesTooMuch();
+            assertPrivileges("a", 0, 2048);
+assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
+oneWritesTooMuch();
             peopleLookIntoIt();
             oneWorkerAsksARegistryForAll();
             theyReachEachOtherInTheirNetworkOnly();
@@ -121,7 +124,14 @@ final class InstancesTest {
                                     .equals(instance));
         }
 
-        private void oneWritesTooMuch() {
+        private void assertPrivileges(String instance, long capabilities, int processes) {
+String cat = "instance exec " + instance + " cat ";
+String bounding = machines.covey(master, cat + "/proc/1/status").replaceAll("(?s).*CapBnd:.([0-9a-f]+).*", "$1");
+assertThat(Long.parseLong(bounding, 16) & MKNOD_AND_NET_RAW).isEqualTo(capabilities);
+assertThat(machines.covey(master, cat + "/sys/fs/cgroup/pids/pids.max")).isEqualTo(processes + "\n");
+}
+
+private void oneWritesTooMuch() {
             machines.covey(master, "flavor create cramped --memory 64MiB --disk 10MB");
             machines.covey(
                     master,

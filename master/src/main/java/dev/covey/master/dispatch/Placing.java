@@ -202,6 +202,8 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                         .setCpuMillis(flavor.cpuMillis())
                         .setMemoryBytes(flavor.memoryBytes())
                         .setDiskBytes(flavor.diskBytes())
+                        .addAllCapabilities(spec.setting().privileges().capabilities())
+                        .setMaxProcesses(spec.setting().privileges().maxProcesses())
                         .setSingleton(spec.kind() == InstanceClass.SINGLETON)
                         .addAllCommand(spec.command());
         String sealedFor =

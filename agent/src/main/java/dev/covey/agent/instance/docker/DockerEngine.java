@@ -190,9 +190,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                                 Ports.Binding.bindPort(port.getOutside()),
                                                 ExposedPort.tcp(port.getInside()))));
         HostConfig limits =
-                HostConfig.newHostConfig()
-                        .withMemory(instance.getMemoryBytes())
-                        .withNanoCPUs(instance.getCpuMillis() * 1_000_000L)
+                ContainerLimits.of(instance)
                         .withPortBindings(bindings);
         access.ask(
                 "to make the container",

@@ -1,5 +1,6 @@
 package dev.covey.master.api.resource;
 
+import dev.covey.model.ContainerPrivileges;
 import static dev.covey.master.api.door.Endpoint.SELF;
 
 import dev.covey.master.api.door.Access;
@@ -110,14 +111,18 @@ public final class InstanceEndpoints {
                                 .orElse(InstanceClass.KEEP),
                         new Given(
                                 fields.optionalText("backendNetwork").orElse(""),
-                                fields.optionalText("keypair").orElse("")),
+                                fields.optionalText("keypair").orElse(""), privileges(fields)),
                         fields.optionalText("userData").orElse(""),
                         seals);
         fields.end();
         return desk.make(call, create);
     }
 
-    private static PublishedPort port(Fields fields) {
+    private static ContainerPrivileges privileges(Fields fields) {
+return new ContainerPrivileges(fields.texts("capabilities").orElse(List.of()), fields.number("maxProcesses", 1, ContainerPrivileges.HIGHEST_PROCESS_LIMIT).orElse(ContainerPrivileges.DEFAULT.maxProcesses()));
+}
+
+private static PublishedPort port(Fields fields) {
         PublishedPort port =
                 new PublishedPort(
                         fields.number("outside", 1, 65535).orElse(0),

@@ -25,6 +25,8 @@ record Substance(Resources resources) {
         shape.put("backendNetwork", word(Type.NETWORK, instance, setting.network()));
         shape.put("keypair", word(Type.KEYPAIR, instance, setting.keypair()));
         shape.put("userData", setting.userData().isPresent());
+        Shapes.texts(shape, "capabilities", setting.privileges().capabilities());
+        shape.put("maxProcesses", setting.privileges().maxProcesses());
     }
 
     String image(InstanceSpec instance) {

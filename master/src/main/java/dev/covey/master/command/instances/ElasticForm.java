@@ -1,5 +1,6 @@
 package dev.covey.master.command.instances;
 
+import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.Check;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ElasticSpec;
@@ -44,7 +45,7 @@ record ElasticForm(
         String flavor,
         String backendNetwork,
         String keypair,
-        List<String> command,
+        List<String> capabilities, int maxProcesses, List<String> command,
         String zone,
         int minSize,
         int maxSize,
@@ -82,7 +83,7 @@ record ElasticForm(
                     "",
                     "",
                     "",
-                    List.of(),
+                    List.of(), ContainerPrivileges.DEFAULT.maxProcesses(), List.of(),
                     "",
                     1,
                     0,
@@ -115,7 +116,7 @@ record ElasticForm(
                 member.image(),
                 member.flavor(),
                 member.setting().network(),
-                member.setting().keypair(),
+                member.setting().keypair(), member.setting().privileges().capabilities(), member.setting().privileges().maxProcesses(),
                 spec.vpn().isPresent() ? List.of() : member.command(),
                 member.wish().zone(),
                 spec.scale().least(),
@@ -260,7 +261,7 @@ record ElasticForm(
                 List.of(),
                 new InstanceSpec.Wish("", zone, "", ""),
                 InstanceClass.REPLICA,
-                new Given(backendNetwork, keypair).setting(resources, secrets.userData()));
+                new Given(backendNetwork, keypair, new ContainerPrivileges(capabilities, maxProcesses)).setting(resources, secrets.userData()));
     }
 
     private InstanceSpec abroad(Resources resources, ElasticSecrets.Kept secrets) {
@@ -272,6 +273,8 @@ record ElasticForm(
                 "none in a cloud: use userData",
                 "one");
         Check.that(zone.isEmpty(), "zone", "none in a cloud", zone);
+Check.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
+Check.that(maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(), "maxProcesses", "none in a cloud", maxProcesses);
         Check.that(
                 maxSize == 0
                         || maxSize == minSize

@@ -1,5 +1,6 @@
 package dev.covey.master.command.instances;
 
+import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.Check;
 import dev.covey.model.Sealed;
 import dev.covey.model.Setting;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * @param network id or name; empty for none
  * @param keypair id or name; empty for none
  */
-public record Given(String network, String keypair) {
+public record Given(String network, String keypair, ContainerPrivileges privileges) {
 
     /** The same by ids, still without an address. */
     Setting setting(Resources resources, Optional<Sealed> userData) {
@@ -22,7 +23,7 @@ public record Given(String network, String keypair) {
                 network.isEmpty() ? "" : resources.find(Type.NETWORK, network).id(),
                 "",
                 keypair.isEmpty() ? "" : resources.find(Type.KEYPAIR, keypair).id(),
-                userData);
+                userData, privileges);
     }
 
     /** Refuses a text that is too long for clouds, and so for anybody. */

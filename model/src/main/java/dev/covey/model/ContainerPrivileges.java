@@ -1,0 +1,35 @@
+package dev.covey.model;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What a container may do beyond the restricted default.
+ *
+ * @param capabilities those of {@link #DROPPED_BY_DEFAULT} that it keeps; accepted in any case and
+ *     with or without {@code CAP_}
+ * @param maxProcesses the limit on its processes and threads together
+ */
+public record ContainerPrivileges(List<String> capabilities, int maxProcesses) {
+    /** Capabilities that container engines may grant by default, but Covey only on request. */
+    public static final List<String> DROPPED_BY_DEFAULT = List.of("MKNOD", "NET_RAW");
+
+    /** The kernel's {@code PID_MAX_LIMIT}. */
+    public static final int HIGHEST_PROCESS_LIMIT = 4_194_304;
+
+    /** No extra capabilities, and the process limit of {@code podman run}. */
+    public static final ContainerPrivileges DEFAULT = new ContainerPrivileges(List.of(), 2048);
+
+    public ContainerPrivileges {
+        capabilities =
+                capabilities.stream()
+                        .map(name -> name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        for (String name : capabilities) {
+            Check.that(DROPPED_BY_DEFAULT.contains(name), "capabilities", "MKNOD or NET_RAW", name);
+        }
+        Check.range("maxProcesses", maxProcesses, 1, HIGHEST_PROCESS_LIMIT);
+    }
+}
