@@ -16,6 +16,10 @@ final class InstancesTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
+
+/** Lists id, session and name of the host's processes that containers depend on. */
+private static final String HELPERS = "ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}' covey-%s)";
+
 private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
 
     /** Gives the window another size once something runs in it. */
@@ -91,7 +95,7 @@ assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
 oneWritesTooMuch();
             peopleLookIntoIt();
             oneWorkerAsksARegistryForAll();
-            theyReachEachOtherInTheirNetworkOnly();
+            agent = theyReachEachOtherInTheirNetworkOnly(agent);
             itWasStopped();
             itGoesOnWithoutAgentAndMaster(first, agent);
             itStopsStartsAndGoes();
@@ -209,7 +213,7 @@ private void oneWritesTooMuch() {
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
         }
 
-        private void theyReachEachOtherInTheirNetworkOnly() {
+        private Running theyReachEachOtherInTheirNetworkOnly(Running agent) {
             master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
             master.run("printf '#!/bin/sh\nhostname >/www/first\n' >/root/first.sh");
             machines.covey(master, "keypair create ops --public-key /root/key.pub");
@@ -232,6 +236,7 @@ private void oneWritesTooMuch() {
                                             + " http://right/first"))
                     .as("by name")
                     .isEqualTo("right\n");
+Running restarted = containersSurvive(agent);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
             assertThat(heard(one, "stranger", right)).as("another network").isEmpty();
             assertThat(two.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8081/first").strip())
@@ -249,7 +254,25 @@ private void oneWritesTooMuch() {
                     () ->
                             one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0
                                     && two.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
-        }
+return restarted;
+}
+
+/** Restarts the agent, whose session must hold nothing that containers depend on. */
+private Running containersSurvive(Running agent) {
+
+String helpers = HELPERS.formatted(Machines.asked(master, "instances/left").path("id").asString(""));
+String before = one.run(helpers);
+String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)").strip();
+assertThat(before).contains("podman", "conmon").doesNotContain(" " + session + " ");
+agent.signal("TERM");
+var _ = agent.await(BOUND);
+assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
+Running restarted = Machines.ready(one, machines.start(one, "restarted", "server"));
+String byName = "instance exec left -- busybox wget -q -O - http://right/first";
+until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
+assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);
+return restarted;
+}
 
         private void inNetwork(String name, Host place, String network) {
             machines.covey(

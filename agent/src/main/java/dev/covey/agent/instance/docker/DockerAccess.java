@@ -107,6 +107,5 @@ final class DockerAccess implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         closeClient();
-        socket.close();
     }
 }

@@ -1,25 +1,27 @@
 package dev.covey.agent.instance.docker;
 
 import dev.covey.agent.instance.EngineException;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where Podman or Docker listens. Debian's Podman has no service that runs by itself: where there
- * is only the program, its service is started, and ended with this. Its containers go on without.
+ * is only the program, its service is started outside the agent's session and control group, which
+ * the containers' monitors (conmon) and name server inherit. The next agent adopts it.
  */
-final class EngineSocket implements AutoCloseable {
+final class EngineSocket {
 
     /** Names the socket where it is none of the usual ones, such as {@code unix:///run/x.sock}. */
     static final String VARIABLE = "COVEY_CONTAINERS";
@@ -33,10 +35,23 @@ final class EngineSocket implements AutoCloseable {
     /** After a minute in which nobody asks it: an agent that was killed leaves none behind. */
     private static final String ENDS_UNUSED = "--time=60";
 
+    /**
+     * The settings of Podman's own podman.service. A scope would inherit the agent's private mount
+     * namespace, where /etc is read-only and whose mounts the next agent cannot see.
+     */
+    private static final List<String> OWN_UNIT =
+            List.of(
+                    "systemd-run",
+                    "--quiet",
+                    "--collect",
+                    "--no-ask-password",
+                    "--description=covey-podman",
+                    "--property=Delegate=yes",
+                    "--property=KillMode=process");
+
     private final Path own;
     private final Clock clock;
     private final Map<String, String> environment;
-    private @Nullable Process service;
 
     /**
      * Looks on this machine.
@@ -79,8 +94,7 @@ final class EngineSocket implements AutoCloseable {
     }
 
     private URI started() throws EngineException {
-        Process running = service;
-        if (running != null && running.isAlive()) {
+        if (isListening()) {
             return uri(own);
         }
         Path program =
@@ -92,22 +106,21 @@ final class EngineSocket implements AutoCloseable {
         try {
             Files.deleteIfExists(own);
             Path log = own.resolveSibling("podman.log");
-            running =
-                    new ProcessBuilder(
-                                    program.toString(),
-                                    "system",
-                                    "service",
-                                    ENDS_UNUSED,
-                                    "unix://" + own)
+            Process running =
+                    new ProcessBuilder(command(program))
                             .redirectErrorStream(true)
                             .redirectOutput(log.toFile())
                             .start();
-            service = running;
+
             running.getOutputStream().close();
             long since = clock.nanos();
-            while (!Files.exists(own)) {
-                if (!running.isAlive() || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
-                    throw new EngineException("Podman's service does not start: see " + log + ".");
+            while (!isListening()) {
+                // The launcher returns 0 as soon as it has started the service.
+                boolean failed = !running.isAlive() && running.exitValue() != 0;
+                if (failed || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
+                    running.destroy();
+                    throw new EngineException(
+                            "Podman's service does not start: see " + log + " and the journal.");
                 }
                 Tasks.pause(LOOK);
             }
@@ -117,19 +130,32 @@ final class EngineSocket implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        Process running = service;
-        if (running != null) {
-            running.destroy();
-            try {
-                if (!running.waitFor(5, TimeUnit.SECONDS)) {
-                    running.destroyForcibly();
-                }
-            } catch (InterruptedException e) {
-                running.destroyForcibly();
-                Thread.currentThread().interrupt();
-            }
+    private boolean isListening() {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(own))) {
+            return channel.isConnected();
+        } catch (IOException e) {
+            return false;
         }
+    }
+
+    private List<String> command(Path podman) {
+        // With INVOCATION_ID set, Podman leaves conmon in the control group of its caller.
+        List<String> service =
+                List.of(
+                        "env",
+                        "-u",
+                        "INVOCATION_ID",
+                        podman.toString(),
+                        "system",
+                        "service",
+                        ENDS_UNUSED,
+                        "unix://" + own);
+        if (Files.isDirectory(Path.of("/run/systemd/system")) && DetachedCommand.works(OWN_UNIT)) {
+            return Stream.concat(OWN_UNIT.stream(), service.stream()).toList();
+        }
+        // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
+        return Stream.concat(
+                        Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
+                .toList();
     }
 }

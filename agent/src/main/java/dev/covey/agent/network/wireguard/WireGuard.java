@@ -7,6 +7,7 @@ import dev.covey.agent.network.Tunnels;
 import dev.covey.pki.Randomness;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,6 +101,8 @@ public final class WireGuard implements Tunnels {
             make();
         }
         if (!there || !segments.equals(carried)) {
+            // Also for an existing device: the previous agent may have died just after creating it.
+            programs.must("", "ip", "link", "set", device, "mtu", LARGEST_PACKET, "up");
             Peers peers = Peers.of(segments);
             programs.must(
                     peers.configuration(privateKey, port), "wg", "syncconf", device, "/dev/stdin");
@@ -115,9 +118,11 @@ public final class WireGuard implements Tunnels {
     /** The kernel's own, or a process that goes on without this one. */
     private void make() throws TunnelException {
         if (!programs.may("ip", "link", "add", device, "type", "wireguard")) {
-            programs.must("", "wireguard-go", device);
+            String program =
+                    programs.find("wireguard-go").map(Path::toString).orElse("wireguard-go");
+            List<String> command = DetachedCommand.of("wireguard", List.of(program, device));
+            programs.must("", command.toArray(String[]::new));
         }
-        programs.must("", "ip", "link", "set", device, "mtu", LARGEST_PACKET, "up");
     }
 
     private void lead(Set<String> addresses) throws TunnelException {
