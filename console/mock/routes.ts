@@ -84,6 +84,7 @@ const TABLE: readonly [string, string, Handler][] = [
   ["PATCH", `${SELF}/instances/*`, instances.change],
   ["DELETE", `${SELF}/instances/*`, instances.remove],
   ["GET", `${SELF}/instances/*/log`, instances.log],
+  ["GET", `${SELF}/instance-failures`, instances.failures],
   ["POST", `${SELF}/instances/*/snapshots`, instances.snapshot],
   ["POST", `${SELF}/instances/*:restart`, instances.restart],
   ["GET", `${SELF}/operations`, work.listOperations],

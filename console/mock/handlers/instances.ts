@@ -28,8 +28,8 @@ export const create: Handler = ({ world, body }) => {
     keypair: String(body["keypair"] ?? ""),
     address: addressIn(world, network),
     userData: Boolean(body["userData"]),
-capabilities: body["capabilities"] ?? [],
-maxProcesses: body["maxProcesses"] ?? 2048,
+    capabilities: body["capabilities"] ?? [],
+    maxProcesses: body["maxProcesses"] ?? 2048,
     status: { state: "Pending", node: "", nodeName: "", why: "", before: "", beforeName: "" },
   });
   world.later(600, () => settle(world, row.id));
@@ -106,8 +106,20 @@ export const pull: Handler = ({ world, body, actor }) => {
   return { status: 202, body: operation };
 };
 
+const FAILURE = {
+  id: "failed-1",
+  name: "shop-9",
+  imageName: "shop-8",
+  node: "fra-2",
+  nodeName: "fra-2",
+  reason: "It ended with code 1 and is started again.",
+};
+
+export const failures: Handler = ({ world }) =>
+  ok({ items: [{ ...FAILURE, at: new Date().toISOString() }], revision: world.revision });
+
 export const log: Handler = ({ world }, id = "") => {
-  const { name } = need(world, "instances", id);
+  const { name } = id === FAILURE.id ? FAILURE : need(world, "instances", id);
   const data = btoa(`\u001b[32m${name}\u001b[0m listens on port 80\n`);
   return {
     status: 200,

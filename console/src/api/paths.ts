@@ -77,6 +77,8 @@ export const paths = {
   cloudOffer: (id: string) => `${self}/clouds/${part(id)}/offer`,
   instances: `${self}/instances`,
   instance: (id: string) => `${self}/instances/${part(id)}`,
+  instanceFailures: `${self}/instance-failures`,
+  instanceFailureLog: (id: string) => `${self}/instances/${part(id)}/log?failed=true`,
   instanceLog: (id: string) => `${self}/instances/${part(id)}/log?follow=true`,
   instanceSnapshots: (id: string) => `${self}/instances/${part(id)}/snapshots`,
   restartInstance: (id: string) => `${self}/instances/${part(id)}:restart`,

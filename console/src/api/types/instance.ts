@@ -40,6 +40,16 @@ export interface Network extends Meta {
   instances: { id: string; name: string; address: string }[];
 }
 
+/** The last failure of an instance, which may be deleted by now. */
+export interface InstanceFailure {
+  id: string;
+  name: string;
+  imageName: string;
+  nodeName: string;
+  reason: string;
+  at: string;
+}
+
 export interface Instance extends Meta {
   imageName: string;
   flavorName: string;

@@ -10,19 +10,24 @@ import { Notice } from "~/ui/Notice";
 import { listen } from "./speech";
 
 /** What an instance says, live, and how to get into it. */
-export default function InstanceLog(props: { item: Instance; onClose(): void }) {
+export default function InstanceLog(props: {
+  item: Pick<Instance, "id" | "name">;
+  failed?: boolean;
+  onClose(): void;
+}) {
   const { id, name } = props.item;
+  const path = props.failed ? paths.instanceFailureLog(id) : paths.instanceLog(id);
   const [text, setText] = useState("");
   const [end, setEnd] = useState<string>();
 
   useEffect(() => {
     const abort = new AbortController();
-    listen(paths.instanceLog(id), abort.signal, (speech) => {
+    listen(path, abort.signal, (speech) => {
       setText(speech.text);
       setEnd(speech.end);
     }).catch((refusal: unknown) => abort.signal.aborted || setEnd(asProblem(refusal).detail));
     return () => abort.abort();
-  }, [id]);
+  }, [path]);
 
   return (
     <Dialog place="side" wide title={`Log of ${name}`} onClose={props.onClose}>
@@ -31,8 +36,12 @@ export default function InstanceLog(props: { item: Instance; onClose(): void }) 
           <LogLines lines={text === "" ? [] : [text]} />
           {text === "" && end === undefined ? <p>It has said nothing yet.</p> : null}
           {end === undefined || end === "" ? null : <Notice tone="warn">{end}</Notice>}
-          <p>A shell in it, from any machine that has the command line:</p>
-          <CopyLine name="Copy command" text={`covey instance exec ${name}`} />
+          {props.failed ? null : (
+            <>
+              <p>A shell in it, from any machine that has the command line:</p>
+              <CopyLine name="Copy command" text={`covey instance exec ${name}`} />
+            </>
+          )}
         </FieldStack>
       </DialogBody>
     </Dialog>

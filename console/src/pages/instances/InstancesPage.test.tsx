@@ -79,3 +79,11 @@ test("an image and a flavor are got, and an instance is made of them", async ({ 
   await page.getByRole("button", { name: "Delete image" }).click();
   await expect(page.getByRole("row", { name: /^web/ })).toHaveCount(0);
 });
+
+test("a deleted instance that failed shows its reason and its log", async ({ page, enter }) => {
+  await enter("/clusters/self/instances");
+  await page.getByText("Recent failures (1)").click();
+  await expect(page.getByRole("row", { name: "shop-9" })).toContainText("code 1");
+  await page.getByRole("button", { name: "Log of shop-9" }).click();
+  await expect(dialogOf(page)).toContainText("listens on port 80");
+});

@@ -22,6 +22,7 @@ import { Page } from "~/ui/Page";
 import { Skeleton } from "~/ui/Skeleton";
 import { State } from "~/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import { RecentFailures } from "./RecentFailures";
 import { useRestart, useRun } from "./useRun";
 
 const COLUMNS = [
@@ -73,6 +74,7 @@ export default function InstancesPage() {
           </tbody>
         </TableFrame>
       ) : null}
+      <RecentFailures />
     </Page>
   );
 }

@@ -13,8 +13,18 @@ public interface Engine {
      *
      * @param id by which the kernel's control groups know it
      * @param exitCode of its last run, if it does not run
+     * @param outOfMemory whether the kernel killed its last run for exceeding the memory limit
      */
-    record Container(String id, boolean running, int exitCode) {}
+    record Container(String id, boolean running, int exitCode, boolean outOfMemory) {
+        /** One that did not run out of memory. */
+        public Container(String id, boolean running, int exitCode) {
+            this(id, running, exitCode, false);
+        }
+
+        String exitReason() {
+            return "code " + exitCode + (outOfMemory ? " (out of memory)" : "");
+        }
+    }
 
     /** Whether there is something that runs containers; asks nobody if it can tell so. */
     boolean isThere();

@@ -246,8 +246,9 @@ public final class Keeper implements Loop.Step {
         }
         if (!running && started.remove(one.getId())) {
             throw new EngineException(
-                    "It ended with code %d and is started again."
-                            .formatted(container.map(Engine.Container::exitCode).orElse(0)));
+                    "It ended with %s and is started again."
+                            .formatted(
+                                    container.map(Engine.Container::exitReason).orElse("code 0")));
         }
         if (running) {
             started.remove(one.getId()); // else it would seem to have ended by itself

@@ -246,22 +246,26 @@ public final class InstanceCommands {
         follow.until(connection, started, clock);
     }
 
+    @Command(name = "failures", description = "Lists instances that failed within a day.")
+    void failures(@Mixin Connection connection) {
+        Table table =
+                new Table(
+                        Column.at("NAME", "/name"),
+                        Column.at("FAILED", "/at"),
+                        Column.at("WORKER", "/nodeName"),
+                        Column.at("IMAGE", "/imageName"),
+                        Column.at("REASON", "/reason"));
+        JsonNode failures = connection.client().get(Api.of("instance-failures")).json();
+        connection.output().list(failures, table, "No instance failed within a day.");
+    }
+
     @Command(name = "logs", description = "Shows what an instance has said.")
     int logs(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name,
-            @Option(
-                            names = {"-f", "--follow"},
-                            description = "Goes on with what it says now.")
-                    boolean follow,
-            @Option(
-                            names = "--lines",
-                            paramLabel = "N",
-                            defaultValue = "100",
-                            description = "How many lines at most (default: ${DEFAULT-VALUE}).")
-                    int lines) {
-        String path = Api.of(ALL, name) + "/log?lines=" + lines + "&follow=" + follow;
+            @Mixin LogOptions options) {
+        String path = Api.of(ALL, name) + "/log" + options.query();
         return new Speech(System.out, System.err).pass(connection.client().events(path), id -> {});
     }
 

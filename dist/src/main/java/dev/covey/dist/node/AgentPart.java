@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.balancer.Balancing;
 import dev.covey.agent.balancer.haproxy.Haproxy;
 import dev.covey.agent.desired.Desired;
@@ -204,8 +205,10 @@ final class AgentPart implements AutoCloseable {
             Path own = socket.resolveSibling("rehearsal.sock");
             around.tasks().execute(() -> Rehearsal.run(own, names, around.tasks(), around.clock()));
         }
-        return new DockerEngine(
-                around.node().nodeId(), socket, names, System.getenv(), around.clock());
+        LogArchive logs = new LogArchive(around.directory().agent().resolve("instance-logs"), around.clock());
+loop("instance-logs", logs).start();
+return new DockerEngine(
+                around.node().nodeId(), socket, names, logs, System.getenv(), around.clock());
     }
 
     private Haproxy haproxy(Path directory) {

@@ -17,10 +17,12 @@ final class InstancesTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
 
-/** Lists id, session and name of the host's processes that containers depend on. */
-private static final String HELPERS = "ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}' covey-%s)";
+    /** Lists id, session and name of the host's processes that containers depend on. */
+    private static final String HELPERS =
+            "ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
+                + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}' covey-%s)";
 
-private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
+    private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
 
     /** Gives the window another size once something runs in it. */
     private static final String RESIZE = "(sleep 2; stty -F /dev/tty cols 132 rows 43)";
@@ -80,7 +82,8 @@ private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
                     () ->
                             machines.exit(master, create("a", "--apart web --env GREETING=hello"))
                                     == 0);
-            machines.covey(master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
+            machines.covey(
+                    master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
             assertThat(machines.tried(master, create("c", "--apart web")))
                     .contains("No worker can take it", "2 with another 'web'");
             serves("a");
@@ -91,14 +94,18 @@ private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
                     .contains("Delete them first");
 
             assertPrivileges("a", 0, 2048);
-assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
-oneWritesTooMuch();
+            assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
+            oneWritesTooMuch();
+            oneCrashesAndIsDeleted();
             peopleLookIntoIt();
             oneWorkerAsksARegistryForAll();
             agent = theyReachEachOtherInTheirNetworkOnly(agent);
             itWasStopped();
             itGoesOnWithoutAgentAndMaster(first, agent);
             itStopsStartsAndGoes();
+            assertThat(machines.tried(master, "instance logs crash"))
+                    .as("long after its container was deleted")
+                    .contains("last words", "code 3");
         }
 
         private static String create(String name, String more) {
@@ -129,13 +136,16 @@ oneWritesTooMuch();
         }
 
         private void assertPrivileges(String instance, long capabilities, int processes) {
-String cat = "instance exec " + instance + " cat ";
-String bounding = machines.covey(master, cat + "/proc/1/status").replaceAll("(?s).*CapBnd:.([0-9a-f]+).*", "$1");
-assertThat(Long.parseLong(bounding, 16) & MKNOD_AND_NET_RAW).isEqualTo(capabilities);
-assertThat(machines.covey(master, cat + "/sys/fs/cgroup/pids/pids.max")).isEqualTo(processes + "\n");
-}
+            String cat = "instance exec " + instance + " cat ";
+            String bounding =
+                    machines.covey(master, cat + "/proc/1/status")
+                            .replaceAll("(?s).*CapBnd:.([0-9a-f]+).*", "$1");
+            assertThat(Long.parseLong(bounding, 16) & MKNOD_AND_NET_RAW).isEqualTo(capabilities);
+            assertThat(machines.covey(master, cat + "/sys/fs/cgroup/pids/pids.max"))
+                    .isEqualTo(processes + "\n");
+        }
 
-private void oneWritesTooMuch() {
+        private void oneWritesTooMuch() {
             machines.covey(master, "flavor create cramped --memory 64MiB --disk 10MB");
             machines.covey(
                     master,
@@ -144,6 +154,17 @@ private void oneWritesTooMuch() {
             machines.covey(
                     master,
                     "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20");
+        }
+
+        private void oneCrashesAndIsDeleted() {
+            machines.covey(
+                    master,
+                    "instance create crash --image web --flavor small --no-wait -- /bin/sh -c 'echo"
+                            + " last words; exit 3'");
+            until(
+                    "its failure is listed",
+                    () -> machines.covey(master, "instance failures").contains("code 3"));
+            machines.covey(master, "instance delete crash --yes");
         }
 
         private void itWasStopped() {
@@ -236,7 +257,7 @@ private void oneWritesTooMuch() {
                                             + " http://right/first"))
                     .as("by name")
                     .isEqualTo("right\n");
-Running restarted = containersSurvive(agent);
+            Running restarted = containersSurvive(agent);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
             assertThat(heard(one, "stranger", right)).as("another network").isEmpty();
             assertThat(two.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8081/first").strip())
@@ -254,25 +275,27 @@ Running restarted = containersSurvive(agent);
                     () ->
                             one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0
                                     && two.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
-return restarted;
-}
+            return restarted;
+        }
 
-/** Restarts the agent, whose session must hold nothing that containers depend on. */
-private Running containersSurvive(Running agent) {
+        /** Restarts the agent, whose session must hold nothing that containers depend on. */
+        private Running containersSurvive(Running agent) {
 
-String helpers = HELPERS.formatted(Machines.asked(master, "instances/left").path("id").asString(""));
-String before = one.run(helpers);
-String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)").strip();
-assertThat(before).contains("podman", "conmon").doesNotContain(" " + session + " ");
-agent.signal("TERM");
-var _ = agent.await(BOUND);
-assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
-Running restarted = Machines.ready(one, machines.start(one, "restarted", "server"));
-String byName = "instance exec left -- busybox wget -q -O - http://right/first";
-until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
-assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);
-return restarted;
-}
+            String helpers =
+                    HELPERS.formatted(
+                            Machines.asked(master, "instances/left").path("id").asString(""));
+            String before = one.run(helpers);
+            String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)").strip();
+            assertThat(before).contains("podman", "conmon").doesNotContain(" " + session + " ");
+            agent.signal("TERM");
+            var _ = agent.await(BOUND);
+            assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
+            Running restarted = Machines.ready(one, machines.start(one, "restarted", "server"));
+            String byName = "instance exec left -- busybox wget -q -O - http://right/first";
+            until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
+            assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);
+            return restarted;
+        }
 
         private void inNetwork(String name, Host place, String network) {
             machines.covey(

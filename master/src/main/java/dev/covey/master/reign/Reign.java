@@ -1,5 +1,6 @@
 package dev.covey.master.reign;
 
+import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.address.HoldEffect;
 import dev.covey.master.address.Tenure;
 import dev.covey.master.control.Liveness;
@@ -207,7 +208,8 @@ final class Reign {
                 new RoutesController(),
                 new InstancesController(liveness()),
                 new ElasticController(this::loads),
-                new CrewController(),
+                new FailureHistoryController(),
+new CrewController(),
                 new StackController(),
                 new NetworkController(),
                 new OperationsController(seat.jobs()),

@@ -3,6 +3,7 @@ package dev.covey.master.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.covey.master.rows.InstanceFailure;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -10,6 +11,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.Setting;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Seed;
 import dev.covey.wire.v1.Said;
@@ -108,5 +110,36 @@ final class InstanceConsoleTest {
                 .isEqualTo("not_placed");
         assertThat(root.post(BLOG + "/commands/none", "{\"input\":\"\"}").status()).isEqualTo(404);
         assertThat(rig.worker.asked).isEmpty();
+    }
+
+    private void recordFailure(String id, String name) {
+        var failure =
+                new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", rig.time.instant());
+        new Seed(rig.store)
+                .commit(
+                        new Draft(rig.store.view())
+                                .put(InstanceFailure.PREFIX + id, Json.bytes(failure)));
+    }
+
+    @Test
+    void theReasonOfAFailureIsShownEvenWithoutItsLog() {
+        recordFailure("g1", "gone");
+        rig.worker.says = _ -> List.of(Said.newBuilder().setFailure("No log."));
+        assertThat(root.get("/v1/clusters/self/instance-failures").text()).contains("Code 1.");
+        assertThat(root.get(BLOG.replace("blog", "gone") + "/log").text())
+                .contains("Code 1.", "No log.");
+        assertThat(root.get(BLOG.replace("blog", "never") + "/log").status()).isEqualTo(404);
+    }
+
+    @Test
+    void anExistingInstanceHidesAFailedOneOfItsNameUnlessThatIsRequested() {
+        assertThat(root.get(BLOG + "/log?failed=true").code()).isEqualTo("not_failed");
+        recordFailure("b0", "blog");
+        rig.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
+        assertThat(root.get(BLOG + "/log").text()).doesNotContain("event: errors");
+        assertThat(root.get(BLOG + "/log?failed=true").text()).contains("event: errors", "aGk=");
+        assertThat(rig.worker.asked)
+                .extracting(each -> each.getInstance())
+                .containsExactly("b1", "b0");
     }
 }

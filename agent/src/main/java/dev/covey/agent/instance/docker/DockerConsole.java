@@ -10,6 +10,7 @@ import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.StreamType;
 import dev.covey.agent.instance.Console;
 import dev.covey.agent.instance.EngineException;
+import dev.covey.agent.instance.LogArchive;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
@@ -18,14 +19,16 @@ import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Logs and commands through the Docker Engine API. */
-record DockerConsole(DockerAccess access, Tasks tasks) implements Console {
+record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implements Console {
 
     private static final long LOOK_MILLIS = 500;
+    private static final int CHUNK_BYTES = 16 << 10;
 
     @Override
     public void readLog(String instance, ReadLog what, Output out) throws EngineException {
@@ -33,7 +36,12 @@ record DockerConsole(DockerAccess access, Tasks tasks) implements Console {
                 "to read its log",
                 docker -> {
                     // What is not there is told before anything has begun.
-                    var _ = docker.inspectContainerCmd(DockerAccess.name(instance)).exec();
+                    try {
+                        var _ = docker.inspectContainerCmd(DockerAccess.name(instance)).exec();
+                    } catch (NotFoundException e) {
+                        readArchivedLog(instance, what.getLines(), out);
+                        return null;
+                    }
                     out.begun();
                     var ask =
                             docker.logContainerCmd(DockerAccess.name(instance))
@@ -48,6 +56,16 @@ record DockerConsole(DockerAccess access, Tasks tasks) implements Console {
                     }
                     return null;
                 });
+    }
+
+    private void readArchivedLog(String instance, int lines, Output out) throws IOException {
+        byte[] log =
+                logs.read(instance, lines)
+                        .orElseThrow(() -> new IOException("its worker has no log of it"));
+        out.begun();
+        for (int from = 0; from < log.length; from += CHUNK_BYTES) {
+            out.output(Arrays.copyOfRange(log, from, Math.min(log.length, from + CHUNK_BYTES)));
+        }
     }
 
     @Override

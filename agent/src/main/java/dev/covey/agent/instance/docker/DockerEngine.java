@@ -17,6 +17,7 @@ import com.github.dockerjava.api.model.Ports;
 import dev.covey.agent.instance.Console;
 import dev.covey.agent.instance.Engine;
 import dev.covey.agent.instance.EngineException;
+import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.Names;
 import dev.covey.agent.network.Programs;
 import dev.covey.runtime.task.Tasks;
@@ -62,16 +63,24 @@ public final class DockerEngine implements Engine, AutoCloseable {
     private final String repository;
     private final DockerAccess access;
     private final Bridges bridges;
+    private final LogArchive logs;
 
     /**
      * Runs the containers of one node.
      *
      * @param socket where Podman listens if it has to be started
      * @param names by which they know each other
+     * @param logs receives the logs of containers that are deleted
      */
     public DockerEngine(
-            String node, Path socket, Names names, Map<String, String> environment, Clock clock) {
+            String node,
+            Path socket,
+            Names names,
+            LogArchive logs,
+            Map<String, String> environment,
+            Clock clock) {
         this.node = node;
+        this.logs = logs;
         this.repository = REPOSITORY + node;
         this.bridges = new Bridges(node, names, new Programs(environment.getOrDefault("PATH", "")));
         this.access = new DockerAccess(new EngineSocket(socket, environment, clock));
@@ -84,7 +93,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
 
     /** What people do with the same containers, on threads of these tasks. */
     public Console console(Tasks tasks) {
-        return new DockerConsole(access, tasks);
+        return new DockerConsole(access, logs, tasks);
     }
 
     @Override
@@ -102,10 +111,9 @@ public final class DockerEngine implements Engine, AutoCloseable {
                         boolean running = "running".equals(each.getState());
                         all.put(
                                 instance,
-                                new Container(
-                                        each.getId(),
-                                        running,
-                                        running ? 0 : exitCode(docker, each.getId())));
+                                running
+                                        ? new Container(each.getId(), true, 0)
+                                        : exited(docker, each.getId()));
                     }
                     return all;
                 });
@@ -131,10 +139,14 @@ public final class DockerEngine implements Engine, AutoCloseable {
                 });
     }
 
-    private static int exitCode(DockerClient docker, String container) {
+    private static Container exited(DockerClient docker, String container) {
         ContainerState state = docker.inspectContainerCmd(container).exec().getState();
         Long code = state.getExitCodeLong();
-        return code == null ? 0 : code.intValue();
+        return new Container(
+                container,
+                false,
+                code == null ? 0 : code.intValue(),
+                Boolean.TRUE.equals(state.getOOMKilled()));
     }
 
     @Override
@@ -189,9 +201,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                         new PortBinding(
                                                 Ports.Binding.bindPort(port.getOutside()),
                                                 ExposedPort.tcp(port.getInside()))));
-        HostConfig limits =
-                ContainerLimits.of(instance)
-                        .withPortBindings(bindings);
+        HostConfig limits = ContainerLimits.of(instance).withPortBindings(bindings);
         access.ask(
                 "to make the container",
                 docker -> {
@@ -289,6 +299,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
         access.ask(
                 "to delete the container",
                 docker -> {
+                    LogCollector.archive(docker, instance, logs);
                     try {
                         docker.removeContainerCmd(DockerAccess.name(instance))
                                 .withForce(true)

@@ -1,6 +1,7 @@
 package dev.covey.agent.instance.docker;
 
 import dev.covey.agent.instance.EngineException;
+import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.Names;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -43,9 +44,10 @@ public final class Rehearsal {
      */
     public static int run(Path socket, Names names, Tasks tasks, Clock clock) {
         Map<String, String> environment = Map.of(EngineSocket.VARIABLE, "unix://" + socket);
+        LogArchive unused = new LogArchive(socket.resolveSibling("logs"), clock);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 DockerEngine engine =
-                        new DockerEngine("rehearsal", socket, names, environment, clock)) {
+                        new DockerEngine("rehearsal", socket, names, unused, environment, clock)) {
             server.bind(UnixDomainSocketAddress.of(socket));
             tasks.execute(() -> answer(server));
             return engine.containers().size();

@@ -17,6 +17,7 @@ import dev.covey.master.command.instances.EnterInstance;
 import dev.covey.master.command.instances.OnWorker;
 import dev.covey.master.command.instances.StartSnapshot;
 import dev.covey.master.errand.Errands;
+import dev.covey.master.rows.InstanceFailure;
 import dev.covey.model.Check;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -25,6 +26,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.errand.Bytes;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.ReadLog;
@@ -32,6 +34,7 @@ import dev.covey.wire.v1.Restart;
 import dev.covey.wire.v1.RunCommand;
 import dev.covey.wire.v1.Size;
 import dev.covey.wire.v1.Told;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +77,10 @@ public final class InstanceConsole {
                         Access.VIEWER,
                         Reach.ACTIVE,
                         Doc.reads(
-                                TAG, "The last ?lines of its log; ?follow=true goes on.", Sse.TYPE),
+                                TAG,
+                                "The last ?lines of its log; ?follow=true goes on; ?failed=true"
+                                        + " reads that of its last failure.",
+                                Sse.TYPE),
                         this::log),
                 Endpoint.writes(
                         Method.POST,
@@ -112,8 +118,59 @@ public final class InstanceConsole {
                 ReadLog.newBuilder()
                         .setLines(lines(call.request().target().parameter("lines").orElse("100")))
                         .setFollow(call.request().target().flag("follow"));
+        Optional<InstanceFailure> failure = failure(call);
+        if (failure.isPresent()) {
+            return failureLog(failure.get(), what);
+        }
         Errands.Begun begun = ask(call, Errand.newBuilder().setReadLog(what));
         return Response.stream(Sse.TYPE, out -> new Speech(begun, new Sse(out)).pass());
+    }
+
+    /** Returns the failure whose log is meant: on request, or because the instance is gone. */
+    private Optional<InstanceFailure> failure(Call call) {
+        Resources resources = desk.reader().local();
+        String instance = call.variable("instance");
+        boolean requested = call.request().target().flag("failed");
+        Optional<InstanceFailure> failure = InstanceFailure.find(resources.view(), instance);
+        if (requested && failure.isEmpty()) {
+            throw new ProblemException(
+                    new Problem.Conflict(
+                            "not_failed",
+                            "No such instance failed within a day. See 'covey instance"
+                                    + " failures'."));
+        }
+        return failure.filter(
+                _ ->
+                        requested
+                                || resources.list(Type.INSTANCE).stream()
+                                        .noneMatch(
+                                                each ->
+                                                        each.id().equals(instance)
+                                                                || each.name()
+                                                                        .equalsIgnoreCase(
+                                                                                instance)));
+    }
+
+    /** The reason is shown even if the worker cannot provide the log. */
+    private Response failureLog(InstanceFailure failure, ReadLog.Builder what) {
+        String summary =
+                "Instance '%s' failed on '%s' at %s. Its status then: %s"
+                        .formatted(
+                                failure.name(),
+                                failure.nodeName(),
+                                failure.at().truncatedTo(ChronoUnit.SECONDS),
+                                failure.reason());
+        try {
+            Errands.Begun begun =
+                    errands.ask(
+                            failure.node(),
+                            Errand.newBuilder().setInstance(failure.id()).setReadLog(what));
+            return Response.stream(
+                    Sse.TYPE, out -> new Speech(begun, new Sse(out)).note(summary).pass());
+        } catch (ProblemException e) {
+            throw new ProblemException(
+                    new Problem.Failed("log_unavailable", summary + " " + e.problem().message()));
+        }
     }
 
     private static int lines(String text) {

@@ -1,6 +1,5 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.model.ContainerPrivileges;
 import static dev.covey.master.api.door.Endpoint.SELF;
 
 import dev.covey.master.api.door.Access;
@@ -17,13 +16,19 @@ import dev.covey.master.command.instances.ChangeInstance;
 import dev.covey.master.command.instances.CreateInstance;
 import dev.covey.master.command.instances.DeleteInstance;
 import dev.covey.master.command.instances.Given;
+import dev.covey.master.rows.InstanceFailure;
+import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.model.json.Words;
+import dev.covey.runtime.store.View;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Instances that stand alone. */
 public final class InstanceEndpoints {
@@ -51,6 +56,14 @@ public final class InstanceEndpoints {
                         Access.VIEWER,
                         Doc.reads(TAG, "Lists instances, by name.", "InstanceList"),
                         call -> lists.of(call, Kind.INSTANCE)),
+                Endpoint.reads(
+                        SELF + "/instance-failures",
+                        Access.VIEWER,
+                        Doc.reads(
+                                TAG,
+                                "Lists instances that failed within a day, newest first.",
+                                "InstanceFailureList"),
+                        this::failures),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
@@ -79,6 +92,14 @@ public final class InstanceEndpoints {
                                         call,
                                         new DeleteInstance(
                                                 call.variable("instance"), call.ifMatch()))));
+    }
+
+    private Response failures(Call call) {
+        View view = desk.reading(call).resources().view();
+        ObjectNode list = Json.object().put("revision", view.revision());
+        ArrayNode items = list.putArray("items");
+        InstanceFailure.list(view).forEach(failure -> items.add(Json.tree(failure)));
+        return Response.json(200, list);
     }
 
     private Response get(Call call) {
@@ -111,7 +132,8 @@ public final class InstanceEndpoints {
                                 .orElse(InstanceClass.KEEP),
                         new Given(
                                 fields.optionalText("backendNetwork").orElse(""),
-                                fields.optionalText("keypair").orElse(""), privileges(fields)),
+                                fields.optionalText("keypair").orElse(""),
+                                privileges(fields)),
                         fields.optionalText("userData").orElse(""),
                         seals);
         fields.end();
@@ -119,10 +141,13 @@ public final class InstanceEndpoints {
     }
 
     private static ContainerPrivileges privileges(Fields fields) {
-return new ContainerPrivileges(fields.texts("capabilities").orElse(List.of()), fields.number("maxProcesses", 1, ContainerPrivileges.HIGHEST_PROCESS_LIMIT).orElse(ContainerPrivileges.DEFAULT.maxProcesses()));
-}
+        return new ContainerPrivileges(
+                fields.texts("capabilities").orElse(List.of()),
+                fields.number("maxProcesses", 1, ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
+                        .orElse(ContainerPrivileges.DEFAULT.maxProcesses()));
+    }
 
-private static PublishedPort port(Fields fields) {
+    private static PublishedPort port(Fields fields) {
         PublishedPort port =
                 new PublishedPort(
                         fields.number("outside", 1, 65535).orElse(0),

@@ -28,6 +28,12 @@ record Speech(Errands.Begun begun, Sse sse) {
         return this;
     }
 
+    /** Sends a line of the master's own as error output. */
+    Speech note(String line) throws IOException {
+        sse.send("errors", data(StandardCharsets.UTF_8.encode(line + "\n")));
+        return this;
+    }
+
     /** Until it has said all, or nobody listens. */
     void pass() throws IOException {
         try (begun) {

@@ -1,5 +1,6 @@
 package dev.covey.master.control.elastic;
 
+import dev.covey.master.rows.InstanceFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.ClusterStatus.State;
@@ -43,7 +44,15 @@ final class ElasticControllerTest {
         assertThat(web.state().decisions()).extracting("to").containsExactly(4, 3, 2);
     }
 
-    @Test
+    @Test void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
+Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+web.change("broken", ROLLING);
+web.pass(200);
+assertThat(web.running("broken")).isZero();
+assertThat(InstanceFailure.list(web.bench.store.view())).extracting(InstanceFailure::imageName).containsOnly("broken");
+}
+
+@Test
     void lazilyOnlyNewInstancesAreNew() {
         Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("two", Rollout.LAZY);

@@ -1,5 +1,6 @@
 package dev.covey.master.control.elastic;
 
+import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.control.Liveness;
 import dev.covey.master.control.instances.InstancesController;
 import dev.covey.master.rows.ElasticState;
@@ -51,7 +52,7 @@ final class Troupe {
 
     private final Map<String, Long> beats = new HashMap<>();
     final EngineBench bench =
-            new EngineBench(new InstancesController(liveness()), new ElasticController(this::load));
+            new EngineBench(new InstancesController(liveness()), new FailureHistoryController(), new ElasticController(this::load));
 
     Troupe(int workers) {
         for (String image : List.of("one", "two", "broken")) {
