@@ -5,8 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,8 @@ public final class ControlGroups {
 
     private static final int DEEPEST = 5;
     private static final long NANOS_PER_MICRO = 1_000;
+    private static final long QUOTA_PERIOD_NANOS = 100_000_000;
+    private static final int MAX_THREADS = 256;
 
     private final Path root;
     private final Map<String, Path> groups = new HashMap<>();
@@ -58,8 +62,56 @@ public final class ControlGroups {
                                     group(root.resolve("memory"), container)
                                             .resolve("memory.usage_in_bytes"))));
         } catch (IOException e) {
-            groups.keySet().removeIf(key -> key.endsWith(container));
+            forget(container);
             return Optional.empty();
+        }
+    }
+
+    /**
+     * How long a container has waited for a CPU since it was started.
+     *
+     * @param throttledNanos because it had used up its quota
+     * @param pressureNanos for any reason (PSI, "some"); empty if the kernel does not count it per
+     *     group
+     */
+    public record CpuWait(long throttledNanos, OptionalLong pressureNanos) {}
+
+    /** Returns how long a container has waited; counters that are missing count as no wait. */
+    public CpuWait cpuWait(String container) {
+        String stat = cpuFile(container, "cpu.stat");
+        long nanos =
+                KernelFiles.numberAfter(stat, "throttled_usec ").orElse(0) * NANOS_PER_MICRO
+                        + KernelFiles.numberAfter(stat, "throttled_time ").orElse(0);
+        // The kernel sums throttled time over all CPUs; the throttled periods bound the real time.
+        long periods = KernelFiles.numberAfter(stat, "nr_throttled ").orElse(0);
+        return new CpuWait(
+                Math.min(nanos, periods * QUOTA_PERIOD_NANOS),
+                KernelFiles.numberAfter(cpuFile(container, "cpu.pressure"), "total=").stream()
+                        .map(micros -> micros * NANOS_PER_MICRO)
+                        .findFirst());
+    }
+
+    /** Returns the ids of a container's threads, up to a bound. */
+    public List<String> threads(String container) {
+        // Under systemd, crun puts the processes into the subgroup "container".
+        return Stream.of("tasks", "cgroup.threads", "container/cgroup.threads")
+                .flatMap(file -> cpuFile(container, file).lines())
+                .limit(MAX_THREADS)
+                .toList();
+    }
+
+    /** Drops what is cached about a container that no longer runs. */
+    public void forget(String container) {
+        groups.keySet().removeIf(key -> key.endsWith(container));
+    }
+
+    private String cpuFile(String container, String name) {
+        Path hierarchy =
+                Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve("cpu");
+        try {
+            return KernelFiles.read(group(hierarchy, container).resolve(name));
+        } catch (IOException e) {
+            return "";
         }
     }
 
@@ -78,13 +130,17 @@ public final class ControlGroups {
                 Files.find(
                         below,
                         DEEPEST,
-                        (path, kind) ->
-                                kind.isDirectory()
-                                        && path.getFileName().toString().contains(container))) {
+                        (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
             return all.findFirst().orElseThrow(() -> new IOException("no group of " + container));
         } catch (UncheckedIOException e) {
             throw e.getCause(); // a group went while it was passed
         }
+    }
+
+    /** Under systemd, the scope of the container's monitor has its id in the name too. */
+    private static boolean isGroupOf(Path group, String container) {
+        String name = group.getFileName().toString();
+        return name.contains(container) && !name.contains("conmon");
     }
 
     private static long cpuMicros(Path group) throws IOException {

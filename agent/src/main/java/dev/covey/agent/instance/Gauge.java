@@ -1,89 +1,90 @@
 package dev.covey.agent.instance;
 
+import dev.covey.agent.host.ContentionReader;
 import dev.covey.agent.host.ControlGroups;
+import dev.covey.runtime.task.Loop;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.InstanceLoad;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 
-/** How busy this worker's instances are. Safe from any thread. */
-public final class Gauge {
-
+/**
+ * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own
+ * steps measure it, and any thread may read the result without waiting for the kernel.
+ */
+public final class Gauge implements Loop.Step {
     private static final Duration APART = Duration.ofSeconds(5);
-    private static final double MILLI = 1e-3;
+
+    /** No multiple of the interval of health checks, or every sample could hit one. */
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(1_270);
 
     private final ControlGroups groups;
+    private final ContentionReader contention;
     private final Clock clock;
-    private final Map<String, Watched> watched = new HashMap<>();
-    private List<InstanceLoad> loads = List.of();
+    private final Map<String, ContainerLoadMeter> meters = new TreeMap<>();
+    private volatile Map<String, InstanceItem> byContainer = Map.of();
+    private volatile List<InstanceLoad> loads = List.of();
+    private ContentionReader.CpuTicks ticks = new ContentionReader.CpuTicks(0, 0);
     private long readAt;
-
-    /** What one had used when it was read last. */
-    private record Watched(String container, int cpuMillis, Optional<ControlGroups.Usage> before) {}
 
     /** Reads what the kernel counts. */
     public Gauge(ControlGroups groups, Clock clock) {
+        this(groups, new ContentionReader(Path.of("/proc")), clock);
+    }
+
+    Gauge(ControlGroups groups, ContentionReader contention, Clock clock) {
         this.groups = groups;
+        this.contention = contention;
         this.clock = clock;
         this.readAt = clock.nanos();
     }
 
     /** Takes note of the containers that there are. */
-    synchronized void watch(
-            Map<String, InstanceItem> instances, Map<String, Engine.Container> containers) {
-        Map<String, Watched> before = Map.copyOf(watched);
-        watched.clear();
+    void watch(Map<String, InstanceItem> instances, Map<String, Engine.Container> containers) {
+        Map<String, InstanceItem> running = new HashMap<>();
         containers.forEach(
                 (id, container) -> {
                     InstanceItem instance = instances.get(id);
-                    if (container.running() && instance != null) {
-                        Watched fresh =
-                                new Watched(
-                                        container.id(), instance.getCpuMillis(), Optional.empty());
-                        watched.put(
-                                id,
-                                Optional.ofNullable(before.get(id))
-                                        .filter(b -> b.container().equals(container.id()))
-                                        .orElse(fresh));
+                    if (container.running() && instance != null && instance.getCpuMillis() > 0) {
+                        running.put(container.id(), instance);
                     }
                 });
+        byContainer = running;
+    }
+
+    @Override
+    public Duration step(long now) {
+        Map<String, InstanceItem> running = byContainer;
+        meters.keySet().stream().filter(id -> !running.containsKey(id)).forEach(groups::forget);
+        meters.keySet().retainAll(running.keySet());
+        running.forEach(
+                (id, instance) ->
+                        meters.computeIfAbsent(
+                                id, _ -> new ContainerLoadMeter(id, instance, groups, contention)));
+        meters.values().forEach(ContainerLoadMeter::sample);
+        Duration passed = clock.since(readAt);
+        if (passed.compareTo(APART) >= 0) {
+            readAt = clock.nanos();
+            ContentionReader.CpuTicks before = ticks;
+            ticks = contention.ticks();
+            double steal = ticks.stealRatioSince(before);
+            loads =
+                    meters.values().stream()
+                            .flatMap(meter -> meter.read(passed, steal).stream())
+                            .toList();
+        }
+        return meters.isEmpty() ? APART : SAMPLE_INTERVAL;
     }
 
     /**
      * How busy they were within the last seconds; those that have just been started say nothing.
      */
-    public synchronized List<InstanceLoad> read() {
-        Duration passed = clock.since(readAt);
-        if (passed.compareTo(APART) < 0) {
-            return loads;
-        }
-        readAt = clock.nanos();
-        List<InstanceLoad> now = new ArrayList<>();
-        watched.replaceAll(
-                (id, one) -> {
-                    Optional<ControlGroups.Usage> usage = groups.read(one.container());
-                    if (usage.isPresent() && one.before().isPresent()) {
-                        now.add(load(id, one, usage.get(), passed));
-                    }
-                    return new Watched(one.container(), one.cpuMillis(), usage);
-                });
-        loads = List.copyOf(now);
+    public List<InstanceLoad> read() {
         return loads;
-    }
-
-    private static InstanceLoad load(
-            String id, Watched one, ControlGroups.Usage usage, Duration passed) {
-        long used = usage.cpuNanos() - one.before().orElseThrow().cpuNanos();
-        double processors = (double) used / passed.toNanos();
-        return InstanceLoad.newBuilder()
-                .setId(id)
-                .setCpu(Math.clamp(processors / (one.cpuMillis() * MILLI), 0, 1))
-                .setMemoryUsedBytes(usage.memoryBytes())
-                .build();
     }
 }

@@ -1,6 +1,5 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.balancer.Balancing;
 import dev.covey.agent.balancer.haproxy.Haproxy;
 import dev.covey.agent.desired.Desired;
@@ -18,6 +17,7 @@ import dev.covey.agent.instance.Disks;
 import dev.covey.agent.instance.Gauge;
 import dev.covey.agent.instance.ImageMaker;
 import dev.covey.agent.instance.Keeper;
+import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.instance.Restarts;
 import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.instance.docker.Rehearsal;
@@ -205,9 +205,10 @@ final class AgentPart implements AutoCloseable {
             Path own = socket.resolveSibling("rehearsal.sock");
             around.tasks().execute(() -> Rehearsal.run(own, names, around.tasks(), around.clock()));
         }
-        LogArchive logs = new LogArchive(around.directory().agent().resolve("instance-logs"), around.clock());
-loop("instance-logs", logs).start();
-return new DockerEngine(
+        LogArchive logs =
+                new LogArchive(around.directory().agent().resolve("instance-logs"), around.clock());
+        loop("instance-logs", logs).start();
+        return new DockerEngine(
                 around.node().nodeId(), socket, names, logs, System.getenv(), around.clock());
     }
 
@@ -240,6 +241,7 @@ return new DockerEngine(
                         .setBalancer(proxy.isThere())
                         .setTunnelKey(tunnels.key())
                         .build();
+        loop("gauge", gauge).start();
         return new Keeper(
                 desired,
                 new Keeper.Ports(

@@ -81,7 +81,13 @@ final class Figures {
 
     private static InstanceFigures instance(InstanceLoad load) {
         return new InstanceFigures(
-                name(load.getId()), share(load.getCpu()), count(load.getMemoryUsedBytes()));
+                name(load.getId()),
+                share(load.getCpu()),
+                count(load.getMemoryUsedBytes()),
+                new NodeFigures.ContentionFigures(
+                        share(Math.max(load.getCpu(), load.getCpuDemand())),
+                        share(load.getCpuStalled()),
+                        Math.max(0, load.getQueuedRequests())));
     }
 
     private static MemberFigures member(MemberLoad load) {

@@ -207,7 +207,7 @@ final class Reign {
                 new PlacementController(),
                 new RoutesController(),
                 new InstancesController(liveness()),
-                new ElasticController(this::loads),
+                new ElasticController(new MeasuredLoads(seat.telemetry(), traffic)),
                 new FailureHistoryController(),
 new CrewController(),
                 new StackController(),
@@ -226,32 +226,7 @@ new CrewController(),
                 new AccessController());
     }
 
-    /** Servers of a cloud are heard of through their cluster. */
-    private List<Loads.Point> loads(String place, String instance, Scale.Measure measure) {
-        List<Traffic.Point> abroad = traffic.of(place);
-        if (!abroad.isEmpty()) {
-            return abroad.stream().map(p -> new Loads.Point(p.at(), p.connections())).toList();
-        }
-        return seat.telemetry().history(place).stream()
-                .flatMap(
-                        figures ->
-                                amount(figures, instance, measure)
-                                        .map(amount -> new Loads.Point(figures.at(), amount))
-                                        .stream())
-                .toList();
-    }
-
-    private static Optional<Double> amount(
-            NodeFigures figures, String instance, Scale.Measure measure) {
-        return switch (measure) {
-            case CPU ->
-                    instance.isEmpty()
-                            ? Optional.of(figures.cpu())
-                            : figures.instance(instance).map(NodeFigures.InstanceFigures::cpu);
-            case REQUESTS -> figures.member(instance).map(m -> m.requestsPerSecond());
-            case CONNECTIONS -> figures.member(instance).map(m -> (double) m.connections());
-        };
-    }
+    
 
     private boolean inGroup(String node) {
         return seat.store().quorum().view().member(node).isPresent();

@@ -103,6 +103,13 @@ public record Autoscaler(Scale scale) {
     }
 
     private Decision fewer(int size, double share, List<Load> history, Duration sinceShrunk) {
+        if (history.stream()
+                .anyMatch(
+                        load ->
+                                load.waiting() > 0
+                                        && load.ago().compareTo(BETWEEN_REMOVALS) <= 0)) {
+            return new Decision(size, "Requests are waiting in its instances.");
+        }
         int needed = scale.within(history.stream().mapToInt(this::neededThen).max().orElse(size));
         double work = history.getLast().work() + history.getLast().silent() * aim();
         boolean spare = size > FEW && work / (size - 1) < aim() * CLEARLY;

@@ -9,8 +9,13 @@ import java.time.Duration;
  * @param work the sum of the shares of their processors that they used
  * @param heard how many of them said so
  * @param silent how many served and said nothing
+ * @param waiting in how many of them requests waited, in a queue or for a CPU
  */
-public record Load(Duration ago, double work, int heard, int silent) {
+public record Load(Duration ago, double work, int heard, int silent, int waiting) {
+    /** A moment at which no request waited. */
+    public Load(Duration ago, double work, int heard, int silent) {
+        this(ago, work, heard, silent, 0);
+    }
 
     /** How busy they were on average, 0-1. */
     double share() {

@@ -54,7 +54,23 @@ public record NodeFigures(
      *
      * @param cpu share of its flavor's processors, 0-1
      */
-    public record InstanceFigures(String id, double cpu, long memoryUsedBytes) {}
+    public record InstanceFigures(
+            String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {
+        /** A master of the previous version reports no contention. */
+        public InstanceFigures {
+            contention = contention == null ? new ContentionFigures(cpu, 0, 0) : contention;
+        }
+    }
+
+    /**
+     * How much an instance's work has to wait.
+     *
+     * @param cpuDemand the share of its flavor's processors that it would use without throttling,
+     *     pressure and steal time, 0-1
+     * @param cpuStalled share of the time in which it waited for a CPU, 0-1
+     * @param queuedRequests connections that it has not accepted yet
+     */
+    public record ContentionFigures(double cpuDemand, double cpuStalled, int queuedRequests) {}
 
     /**
      * What load balancers of the node lead to an instance.

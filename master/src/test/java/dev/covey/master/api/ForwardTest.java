@@ -178,7 +178,12 @@ final class ForwardTest {
                         List.of(
                                 new NodeFigures.LinkFigures(
                                         "m2", "10.0.0.2", true, false, 400, 0.5)),
-                        List.of(new NodeFigures.InstanceFigures("web-1", 0.25, 9)),
+                        List.of(
+                                new NodeFigures.InstanceFigures(
+                                        "web-1",
+                                        0.25,
+                                        9,
+                                        new NodeFigures.ContentionFigures(0.5, 0.5, 1))),
                         List.of());
         active.telemetry.heard(new NodeFigures.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))

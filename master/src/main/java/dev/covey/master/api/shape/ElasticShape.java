@@ -4,7 +4,6 @@ import dev.covey.master.fleet.Sight;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedStack;
-import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
@@ -179,7 +178,7 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         telemetry
                 .latest(node)
                 .flatMap(figures -> figures.instance(instance.id()))
-                .map(NodeFigures.InstanceFigures::cpu)
+                .map(figures -> figures.contention().cpuDemand())
                 .ifPresentOrElse(cpu -> shape.put("cpu", cpu), () -> shape.putNull("cpu"));
     }
 

@@ -22,4 +22,12 @@ public interface Loads {
      * @param instance id; empty for the whole node
      */
     List<Point> of(String place, String instance, Scale.Measure measure);
+
+    /**
+     * Returns for what share of the time, 0-1, work waited in an instance on a worker; oldest
+     * first.
+     */
+    default List<Point> waiting(String node, String instance) {
+        return List.of();
+    }
 }

@@ -18,22 +18,27 @@ final class Past {
     /** What starts is busy with itself. */
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
+    /** An instance whose work waits for more than this share of the time cannot keep up. */
+    private static final double OVERLOADED = 0.6;
+
     private Past() {}
 
     /**
      * Adds up what the present instances did.
      *
      * @param points of each of them, by id, as each place says that knows of them
+     * @param waits of each of them, by id, see {@link Loads#waiting}
      * @param full how much is all that one can do
      */
     static List<Load> of(
             List<Member> members,
             Map<String, List<List<Loads.Point>>> points,
+            Map<String, List<Loads.Point>> waits,
             int full,
             Instant now) {
         List<Load> past = new ArrayList<>();
         for (Duration ago = Autoscaler.WINDOW; !ago.isNegative(); ago = ago.minus(STEP)) {
-            Load load = at(members, points, full, now, ago);
+            Load load = at(members, points, waits, full, now, ago);
             if (load.heard() + load.silent() > 0) {
                 past.add(load);
             }
@@ -44,6 +49,7 @@ final class Past {
     private static Load at(
             List<Member> members,
             Map<String, List<List<Loads.Point>>> points,
+            Map<String, List<Loads.Point>> waits,
             int full,
             Instant now,
             Duration ago) {
@@ -51,16 +57,22 @@ final class Past {
         double work = 0;
         int heard = 0;
         int silent = 0;
+        int waiting = 0;
         for (Member member : members) {
+            double waited = average(waits.getOrDefault(member.id(), List.of()), end).orElse(0);
+            boolean overloaded = waited > OVERLOADED;
+            // Counted whether it answers or not: overload also makes health checks fail.
+            waiting += overloaded ? 1 : 0;
             boolean warm = member.isSo(Presence.ANSWERING, WARM_UP, end);
             if (warm) {
                 OptionalDouble amount = sum(points.getOrDefault(member.id(), List.of()), end);
-                work += amount.orElse(0) / full;
-                heard += amount.isPresent() ? 1 : 0;
-                silent += amount.isPresent() ? 0 : 1;
+                boolean known = amount.isPresent() || overloaded;
+                work += Math.max(amount.orElse(0) / full, overloaded ? waited : 0);
+                heard += known ? 1 : 0;
+                silent += known ? 0 : 1;
             }
         }
-        return new Load(ago, work, heard, silent);
+        return new Load(ago, work, heard, silent, waiting);
     }
 
     /** Nothing unless all say something: a part of the work would look like too little. */

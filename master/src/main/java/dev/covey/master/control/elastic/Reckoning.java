@@ -128,7 +128,10 @@ final class Reckoning {
     private ElasticState.Decision size(ElasticState before, List<Member> members) {
         Scale scale = spec.scale().at(situation.time());
         Map<String, List<List<Loads.Point>>> points = new HashMap<>();
+        Map<String, List<Loads.Point>> waits = new HashMap<>();
         for (Resource<InstanceSpec, InstanceStatus> member : all.members()) {
+            String node = member.status().map(InstanceStatus::node).orElse("");
+            waits.put(member.id(), loads.waiting(node, member.id()));
             String which = isNode() ? "" : member.id();
             points.put(
                     member.id(),
@@ -138,7 +141,7 @@ final class Reckoning {
                 new Autoscaler(scale)
                         .decide(
                                 before.size(),
-                                Past.of(members, points, scale.full(), situation.time()),
+                                Past.of(members, points, waits, scale.full(), situation.time()),
                                 Duration.between(before.lastChange(false), situation.time()));
         return new ElasticState.Decision(
                 situation.time(), before.size(), decision.size(), decision.why());

@@ -1,8 +1,8 @@
 package dev.covey.master.control.elastic;
 
-import dev.covey.master.rows.InstanceFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.rows.InstanceFailure;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
@@ -44,15 +44,33 @@ final class ElasticControllerTest {
         assertThat(web.state().decisions()).extracting("to").containsExactly(4, 3, 2);
     }
 
-    @Test void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
-Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
-web.change("broken", ROLLING);
-web.pass(200);
-assertThat(web.running("broken")).isZero();
-assertThat(InstanceFailure.list(web.bench.store.view())).extracting(InstanceFailure::imageName).containsOnly("broken");
-}
+    @Test
+    void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
+        Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        web.change("broken", ROLLING);
+        web.pass(200);
+        assertThat(web.running("broken")).isZero();
+        assertThat(InstanceFailure.list(web.bench.store.view()))
+                .extracting(InstanceFailure::imageName)
+                .containsOnly("broken");
+    }
 
-@Test
+    @Test
+    void waitingRequestsCountAsLoadAndPreventShrinking() {
+        Troupe web = new Troupe(3).with(2, 4, "one", Rollout.LAZY).pass(60);
+        web.work = 0.18;
+        web.instances().forEach(instance -> web.waits.put(instance.id(), 1.0));
+        assertThat(web.pass(30).state().size()).isEqualTo(4);
+
+        web.waits.clear();
+        web.waits.put(web.instances().getFirst().id(), 0.9);
+        web.pass(400, () -> assertThat(web.state().size()).isEqualTo(4));
+
+        web.instances().forEach(instance -> web.waits.put(instance.id(), 0.3));
+        assertThat(web.pass(120).state().size()).as("idle on a busy machine").isEqualTo(2);
+    }
+
+    @Test
     void lazilyOnlyNewInstancesAreNew() {
         Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("two", Rollout.LAZY);

@@ -1,7 +1,7 @@
 package dev.covey.master.control.elastic;
 
-import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.control.Liveness;
+import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.control.instances.InstancesController;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.ObservedBalancer;
@@ -50,9 +50,15 @@ final class Troupe {
     /** How many processors' worth of work there is. */
     double work;
 
+    /** For what share of the time work waits in an instance, by its id. */
+    final Map<String, Double> waits = new HashMap<>();
+
     private final Map<String, Long> beats = new HashMap<>();
     final EngineBench bench =
-            new EngineBench(new InstancesController(liveness()), new FailureHistoryController(), new ElasticController(this::load));
+            new EngineBench(
+                    new InstancesController(liveness()),
+                    new FailureHistoryController(),
+                    new ElasticController(loads()));
 
     Troupe(int workers) {
         for (String image : List.of("one", "two", "broken")) {
@@ -212,7 +218,29 @@ final class Troupe {
         return ElasticState.of(bench.store.view(), WEB).orElseThrow();
     }
 
-    private List<Loads.Point> load(String node, String instance, Scale.Measure measure) {
+    private Loads loads() {
+        return new Loads() {
+            @Override
+            public List<Point> of(String node, String instance, Scale.Measure measure) {
+                return load(node);
+            }
+
+            @Override
+            public List<Point> waiting(String node, String instance) {
+                return waits.containsKey(instance)
+                        ? load(node).stream()
+                                .map(
+                                        point ->
+                                                new Point(
+                                                        point.at(),
+                                                        waits.getOrDefault(instance, 0.0)))
+                                .toList()
+                        : List.of();
+            }
+        };
+    }
+
+    private List<Loads.Point> load(String node) {
         double share = Math.min(1, work / Math.max(1, state().answering()));
         return lost.contains(node)
                 ? List.of()
