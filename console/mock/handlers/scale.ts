@@ -29,8 +29,8 @@ export function checkScale(scale: Scale): void {
       scaleBy,
     );
   }
-  if (scale.cloud !== "" && maxSize !== minSize && !scaleBy.startsWith("connections")) {
-    throw invalid("scaleBy", "connections:N in a cloud", scaleBy);
+  if (scale.cloud !== "" && maxSize !== minSize && scaleBy.startsWith("requests")) {
+    throw invalid("scaleBy", "cpu or connections:N in a cloud", scaleBy);
   }
   if (fixedSize !== 0 && (fixedSize < minSize || fixedSize > maxSize)) {
     const range = `a number from ${minSize} to ${maxSize}, or 0 to go by their load`;

@@ -69,6 +69,8 @@ export interface Elastic {
   cloudName: string;
   backendNetwork: string;
   keypair: string;
+  capabilities: string[];
+  maxProcesses: number;
   userData: boolean;
   image: string;
   imageName: string;
@@ -212,6 +214,11 @@ export interface Metrics {
     id: string;
     cpu: number;
     memoryUsedBytes: number;
+    contention?: {
+      cpuDemand: number;
+      cpuStalled: number;
+      queuedRequests: number;
+    };
   }[];
   members: {
     instance: string;
@@ -552,6 +559,8 @@ export interface Instance {
   backendNetwork: string;
   address: string;
   keypair: string;
+  capabilities: string[];
+  maxProcesses: number;
   userData: boolean;
 }
 

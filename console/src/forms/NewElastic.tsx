@@ -17,7 +17,7 @@ import { ImageAndFlavor, missing } from "./ImageAndFlavor";
 import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
 import { SizeFields } from "./SizeFields";
 import { StartFields, startOf } from "./StartFields";
-import { isFixed, sizeOf } from "./size";
+import { sizeOf } from "./size";
 import { fieldError, useAction } from "./useAction";
 import { useFields } from "./useFields";
 
@@ -32,7 +32,8 @@ const RARE = new Set([
   "createBastion",
   "bastionImage",
   "environment",
-  "userData", "maxProcesses",
+  "userData",
+  "maxProcesses",
 ]);
 
 const FIRST = {
@@ -53,7 +54,7 @@ const FIRST = {
   tlsPort: "",
   environment: "",
   userData: "",
-...DEFAULT_PRIVILEGES,
+  ...DEFAULT_PRIVILEGES,
   scaleOutThreshold: "70",
   scaleInThreshold: "20",
 };
@@ -110,7 +111,7 @@ export default function NewElastic(props: { onClose(): void }) {
   return (
     <FormDialog
       title="New elastic cluster"
-      description={describe(cloud, fields.measure)}
+      description={describe(cloud)}
       submit="Create cluster"
       action={action}
       fields={[...Object.keys(fields), "scaleBy"]}
@@ -158,7 +159,7 @@ export default function NewElastic(props: { onClose(): void }) {
         <NameFields fields={fields} set={set} problem={problem} cloud={cloud} />
         <StartFields fields={fields} set={set} problem={problem} cloud={cloud} />
         {cloud === "" ? <PrivilegeFields fields={fields} set={set} problem={problem} /> : null}
-<FieldRow>
+        <FieldRow>
           {threshold("scaleOutThreshold", "More above")}
           {threshold("scaleInThreshold", "Fewer below")}
         </FieldRow>
@@ -171,13 +172,11 @@ function create(body: object, requestId: string) {
   return call<Operation>(paths.clusters, { method: "POST", body, requestId });
 }
 
-function describe(cloud: string, measure: string): string {
+function describe(cloud: string): string {
   if (cloud === "") {
     return "Instances behind one port of your workers, as many as their load needs.";
   }
-  return isFixed(cloud, measure)
-    ? "Servers behind the cloud's load balancer. You say how many."
-    : "Servers behind the cloud's load balancer, as many as their load needs.";
+  return "Servers behind the cloud's load balancer, as many as their load needs.";
 }
 
 function bodyOf(fields: typeof FIRST & { image: string; flavor: string }): object {
@@ -190,7 +189,7 @@ function bodyOf(fields: typeof FIRST & { image: string; flavor: string }): objec
     backendNetwork,
     keypair,
     ...(fields.createBastion ? { createBastion: true, bastionImage: fields.bastionImage } : {}),
-    ...sizeOf(fields, cloud),
+    ...sizeOf(fields),
     ...startOf(fields, cloud),
     healthPath,
     dnsName: fields.dnsName.trim(),

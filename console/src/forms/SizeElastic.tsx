@@ -6,7 +6,7 @@ import { SelectField } from "~/ui/SelectField";
 import { FormDialog } from "./FormDialog";
 import { SizeFields } from "./SizeFields";
 import { TryLoad } from "./TryLoad";
-import { isFixed, measureOf, sizeOf } from "./size";
+import { measureOf, sizeOf } from "./size";
 import { fieldError } from "./useAction";
 import { useEdit } from "./useEdit";
 import { changed, useFields } from "./useFields";
@@ -33,12 +33,11 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   });
   const edit = useEdit("clusters", item, paths.linkedCluster(item.id), onClose);
   const { problem } = edit.action;
-  const varies = !isFixed(cloud, fields.measure);
 
   const next = {
-    ...sizeOf(fields, cloud),
-    fixedSize: varies && fields.by === "number" ? Number(fields.number) : 0,
-    schedules: varies ? linesOf(fields.schedules) : [],
+    ...sizeOf(fields),
+    fixedSize: fields.by === "number" ? Number(fields.number) : 0,
+    schedules: linesOf(fields.schedules),
   };
 
   function submit() {
@@ -56,40 +55,39 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
       onOverwrite={edit.overwrite}
       onClose={onClose}
     >
-      {varies ? (
-        <FieldRow>
-          <SelectField
-            label="There are"
-            value={fields.by}
-            choices={WAYS}
-            onChange={set("by")}
-            error={fields.by === "load" ? fieldError(problem, "fixedSize") : undefined}
-          />
-          {fields.by === "load" ? null : (
-            <TextField
-              label="Instances"
-              inputMode="numeric"
-              value={fields.number}
-              onChange={set("number")}
-              error={fieldError(problem, "fixedSize")}
-            />
-          )}
-        </FieldRow>
-      ) : null}
-      <SizeFields fields={fields} set={set} problem={problem} cloud={cloud} />
-      {varies ? (
-        <TextArea
-          label="Times with more"
-          optional
-          hint={`One a line: days, hours, how many at least, time zone. Such as ${EXAMPLE}`}
-          placeholder={EXAMPLE}
-          mono
-          value={fields.schedules}
-          onChange={set("schedules")}
-          error={fieldError(problem, "schedules")}
+      <FieldRow>
+        <SelectField
+          label="There are"
+          value={fields.by}
+          choices={WAYS}
+          onChange={set("by")}
+          error={fields.by === "load" ? fieldError(problem, "fixedSize") : undefined}
         />
-      ) : null}
-      {varies ? <TryLoad cluster={item.id} measure={fields.measure} settings={next} /> : null}
+        {fields.by === "load" ? null : (
+          <TextField
+            label="Instances"
+            inputMode="numeric"
+            value={fields.number}
+            onChange={set("number")}
+            error={fieldError(problem, "fixedSize")}
+          />
+        )}
+      </FieldRow>
+
+      <SizeFields fields={fields} set={set} problem={problem} cloud={cloud} />
+
+      <TextArea
+        label="Times with more"
+        optional
+        hint={`One a line: days, hours, how many at least, time zone. Such as ${EXAMPLE}`}
+        placeholder={EXAMPLE}
+        mono
+        value={fields.schedules}
+        onChange={set("schedules")}
+        error={fieldError(problem, "schedules")}
+      />
+
+      <TryLoad cluster={item.id} measure={fields.measure} settings={next} />
     </FormDialog>
   );
 }

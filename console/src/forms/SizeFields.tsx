@@ -1,7 +1,7 @@
 import type { ApiProblem } from "~/api/problem";
 import { FieldRow, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { type Size, isFixed } from "./size";
+import type { Size } from "./size";
 import { fieldError } from "./useAction";
 
 const UNCOUNTED = "Its load balancer counts connections only.";
@@ -46,14 +46,11 @@ export function SizeFields(props: {
           />
         )}
       </FieldRow>
-      {isFixed(cloud, fields.measure) ? (
-        number("minSize", "Servers")
-      ) : (
-        <FieldRow>
-          {number("minSize", "At least")}
-          {number("maxSize", "At most")}
-        </FieldRow>
-      )}
+
+      <FieldRow>
+        {number("minSize", "At least")}
+        {number("maxSize", "At most")}
+      </FieldRow>
     </>
   );
 }
@@ -65,7 +62,7 @@ const ON_WORKERS = [
   CONNECTIONS,
 ];
 const IN_CLOUD = [
-  { value: "cpu", label: "Nothing", hint: "You say how many there are." },
+  { value: "cpu", label: "Their processors" },
   { value: "requests", label: "Requests", reason: UNCOUNTED },
   CONNECTIONS,
 ];

@@ -14,15 +14,10 @@ export function measureOf(scaleBy: string): Pick<Size, "measure" | "capacity"> {
   return { measure, capacity };
 }
 
-/** Servers of a cloud do not say how busy they are; its load balancer counts connections. */
-export function isFixed(cloud: string, measure: string): boolean {
-  return cloud !== "" && measure !== "connections";
-}
-
 /** What the API is told. */
-export function sizeOf(size: Size, cloud: string) {
-  const { minSize, measure, capacity } = size;
-  const maxSize = isFixed(cloud, measure) ? minSize : size.maxSize;
+export function sizeOf(size: Size) {
+  const { minSize, maxSize, measure, capacity } = size;
+
   return {
     minSize: Number(minSize),
     maxSize: Number(maxSize),

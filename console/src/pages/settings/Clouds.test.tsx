@@ -24,7 +24,7 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
   await page.getByRole("option", { name: "app-v1" }).click();
   await page.getByLabel("Flavor").click();
   await page.getByRole("option", { name: "m1.small" }).click();
-  await expect(page.getByLabel("Servers")).toHaveValue("2");
+  await expect(page.getByLabel("At least")).toHaveValue("2");
   await page.getByLabel("What makes them busy").click();
   await page.getByRole("option", { name: "Connections", exact: true }).click();
   await page.getByLabel("One can take").fill("500");

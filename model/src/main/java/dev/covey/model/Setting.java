@@ -13,9 +13,22 @@ import java.util.Optional;
  * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the
  *     environment is
  * @param privileges what its container may do; always the default in a cloud
+ * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  */
 public record Setting(
-        String cloud, String network, String address, String keypair, Optional<Sealed> userData, ContainerPrivileges privileges) {
+        String cloud,
+        String network,
+        String address,
+        String keypair,
+        Optional<Sealed> userData,
+        ContainerPrivileges privileges,
+        CpuReporting cpuReporting) {
+    /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
+    public enum CpuReporting {
+        NONE,
+        /** A script writes it to the serial console. */
+        CONSOLE
+    }
 
     /** On any worker, with nothing. */
     public static final Setting NONE = new Setting("", "", "", "", Optional.empty());
@@ -25,14 +38,27 @@ public record Setting(
 
     private static final int LONGEST = 255;
 
-    /** With the default privileges. */
-public Setting(String cloud, String network, String address, String keypair, Optional<Sealed> userData) {
-this(cloud, network, address, keypair, userData, ContainerPrivileges.DEFAULT);
-}
+    /** With the default privileges and no reporter. */
+    public Setting(
+            String cloud,
+            String network,
+            String address,
+            String keypair,
+            Optional<Sealed> userData) {
+        this(
+                cloud,
+                network,
+                address,
+                keypair,
+                userData,
+                ContainerPrivileges.DEFAULT,
+                CpuReporting.NONE);
+    }
 
-public Setting {
-// Absent from rows that the previous version wrote.
-privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
+    public Setting {
+        // Absent from rows that the previous version wrote.
+        privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
+        cpuReporting = cpuReporting == null ? CpuReporting.NONE : cpuReporting;
         Check.text("cloud", cloud, 0, Check.LONGEST_ID);
         Check.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, LONGEST);
         Check.text("keypair", keypair, 0, LONGEST);
@@ -50,11 +76,12 @@ privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
 
     /** The same with other user data. */
     public Setting with(Sealed other) {
-        return new Setting(cloud, network, address, keypair, Optional.of(other), privileges);
+        return new Setting(
+                cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
     }
 
     /** The same with an address of its own. */
     public Setting at(String own) {
-        return new Setting(cloud, network, own, keypair, userData, privileges);
+        return new Setting(cloud, network, own, keypair, userData, privileges, cpuReporting);
     }
 }

@@ -58,6 +58,15 @@ record Catalogue(List<Endpoint> endpoints) {
         return versioned(fitting.getFirst().url().replaceAll("/+$", ""), service.version());
     }
 
+    /** Returns whether a service is offered in a region, or in any if that is empty. */
+    boolean has(Component service, String region) {
+        return endpoints.stream()
+                .anyMatch(
+                        e ->
+                                e.type().equals(service.type())
+                                        && (region.isEmpty() || e.region().equals(region)));
+    }
+
     private static String versioned(String url, String version) {
         return version.isEmpty() || VERSIONED.matcher(url).matches() ? url : url + "/" + version;
     }

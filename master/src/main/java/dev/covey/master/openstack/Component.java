@@ -6,7 +6,8 @@ enum Component {
     NOVA("compute", ""),
     GLANCE("image", "v2"),
     NEUTRON("network", "v2.0"),
-    OCTAVIA("load-balancer", "v2");
+    OCTAVIA("load-balancer", "v2"),
+    GNOCCHI("metric", "v1");
 
     private final String type;
     private final String version;

@@ -27,9 +27,11 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Orders stacks as the store says. Safe for use by many threads. */
 public final class StackKeeper {
@@ -44,12 +46,13 @@ public final class StackKeeper {
     }
 
     /** Carries out {@link StackEffect}s. */
-    public Effector effector(Executor threads, Store store, Traffic traffic) {
+    public Effector effector(Executor threads, Store store, Traffic traffic, ServerCpuMonitor cpu) {
         return Effector.blocking(
-                threads, (effect, scope) -> step((StackEffect) effect, scope, store, traffic));
+                threads, (effect, scope) -> step((StackEffect) effect, scope, store, traffic, cpu));
     }
 
-    private String step(StackEffect effect, Scope scope, Store store, Traffic traffic) {
+    private String step(
+            StackEffect effect, Scope scope, Store store, Traffic traffic, ServerCpuMonitor cpu) {
         Resources now = new Resources(store.view());
         Optional<HeldStack> held = HeldStack.of(now.view(), effect.cluster());
         if (held.isEmpty()) {
@@ -64,6 +67,7 @@ public final class StackKeeper {
                         .flatMap(ClusterSpec::elastic);
         if (wanted.isEmpty()) {
             traffic.forget(effect.cluster());
+            cpu.forget(effect.cluster());
             return stacks.remove(login, name, effect.cluster(), () -> confirm(scope))
                     ? StackEffect.GONE
                     : StackEffect.GOING;
@@ -79,7 +83,24 @@ public final class StackKeeper {
         if (wanted.get().scale().measure() == Scale.Measure.CONNECTIONS) {
             count(login, stack, effect.cluster(), traffic);
         }
+        if (scalesByCpu(wanted.get())) {
+            cpu.poll(stacks.cloud(login), order, serving(stack));
+        }
         return Json.text(stack);
+    }
+
+    private static boolean scalesByCpu(ElasticSpec cluster) {
+        Scale scale = cluster.scale();
+        return scale.measure() == Scale.Measure.CPU
+                && scale.least() < scale.most()
+                && cluster.vpn().isEmpty();
+    }
+
+    private static Set<String> serving(ObservedStack stack) {
+        return stack.servers().entrySet().stream()
+                .filter(server -> server.getValue().answers())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** The cloud tells of all of them together, and leads as many to each. */
@@ -161,6 +182,7 @@ public final class StackKeeper {
         InstanceSpec spec = instance.spec();
         String row = new Key(Kind.CLUSTER, spec.owner().orElseThrow().cluster()).specRow();
         Setting setting = spec.setting();
+        String userData = setting.userData().map(secret -> opener.open(row, secret)).orElse("");
         return new Server(
                 instance.id(),
                 instance.name(),
@@ -168,7 +190,9 @@ public final class StackKeeper {
                 spec.flavor(),
                 setting.network(),
                 setting.keypair(),
-                setting.userData().map(secret -> opener.open(row, secret)).orElse(""),
+                setting.cpuReporting() == Setting.CpuReporting.CONSOLE
+                        ? CpuReporter.addTo(userData)
+                        : userData,
                 leaving);
     }
 }

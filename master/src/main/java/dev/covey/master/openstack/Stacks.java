@@ -187,6 +187,11 @@ public final class Stacks {
                 .asInt(0);
     }
 
+    /** The services of a cloud, for requests that change nothing. */
+    Cloud cloud(Login login) {
+        return new Cloud(wire, keystone, login);
+    }
+
     /** Images of servers. */
     Snapshots snapshots(Login login) {
         return new Snapshots(new Cloud(wire, keystone, login));

@@ -1,40 +1,65 @@
 package dev.covey.master.reign;
 
-import dev.covey.master.telemetry.NodeFigures;
-import java.util.function.Function;
-import dev.covey.master.telemetry.Telemetry;
-import java.util.List;
-import dev.covey.model.Scale;
-import java.util.Optional;
 import dev.covey.master.control.elastic.Loads;
+import dev.covey.master.openstack.ServerCpuMonitor;
 import dev.covey.master.openstack.Traffic;
+import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.Telemetry;
+import dev.covey.model.Scale;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The load of instances, as workers and clouds report it. Thread-safe. */
-record MeasuredLoads(Telemetry telemetry, Traffic traffic) implements Loads {
-@Override
-public List<Point> of(String place, String instance, Scale.Measure measure) {
-List<Point> inCloud = inCloud(place);
-return inCloud.isEmpty() ? history(place, figures -> amount(figures, instance, measure)) : inCloud;
-}
+record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serverCpu)
+        implements Loads {
+    @Override
+    public List<Point> of(String place, String instance, Scale.Measure measure) {
+        List<Point> inCloud = inCloud(place, instance, measure);
+        return inCloud.isEmpty()
+                ? history(place, figures -> amount(figures, instance, measure))
+                : inCloud;
+    }
 
-@Override
-public List<Point> waiting(String node, String instance) {
-return history(node, figures -> figures.instance(instance).map(NodeFigures.InstanceFigures::contention).map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
-}
+    @Override
+    public List<Point> waiting(String node, String instance) {
+        return history(
+                node,
+                figures ->
+                        figures.instance(instance)
+                                .map(NodeFigures.InstanceFigures::contention)
+                                .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
+    }
 
-private List<Point> inCloud(String cluster) {
-return traffic.of(cluster).stream().map(p -> new Point(p.at(), p.connections())).toList();
-}
+    private List<Point> inCloud(String cluster, String instance, Scale.Measure measure) {
+        if (measure == Scale.Measure.CPU) {
+            return serverCpu.history(cluster, instance).stream()
+                    .map(sample -> new Point(sample.at(), sample.usage()))
+                    .toList();
+        }
+        return traffic.of(cluster).stream().map(p -> new Point(p.at(), p.connections())).toList();
+    }
 
-private List<Point> history(String node, Function<NodeFigures, Optional<Double>> amount) {
-return telemetry.history(node).stream().flatMap(figures -> amount.apply(figures).map(value -> new Point(figures.at(), value)).stream()).toList();
-}
+    private List<Point> history(String node, Function<NodeFigures, Optional<Double>> amount) {
+        return telemetry.history(node).stream()
+                .flatMap(
+                        figures ->
+                                amount
+                                        .apply(figures)
+                                        .map(value -> new Point(figures.at(), value))
+                                        .stream())
+                .toList();
+    }
 
-private static Optional<Double> amount(NodeFigures figures, String instance, Scale.Measure measure) {
-return switch (measure) {
-case CPU -> instance.isEmpty() ? Optional.of(figures.cpu()) : figures.instance(instance).map(i -> i.contention().cpuDemand());
-case REQUESTS -> figures.member(instance).map(m -> m.requestsPerSecond());
-case CONNECTIONS -> figures.member(instance).map(m -> (double) m.connections());
-};
-}
+    private static Optional<Double> amount(
+            NodeFigures figures, String instance, Scale.Measure measure) {
+        return switch (measure) {
+            case CPU ->
+                    instance.isEmpty()
+                            ? Optional.of(figures.cpu())
+                            : figures.instance(instance).map(i -> i.contention().cpuDemand());
+            case REQUESTS -> figures.member(instance).map(m -> m.requestsPerSecond());
+            case CONNECTIONS -> figures.member(instance).map(m -> (double) m.connections());
+        };
+    }
 }

@@ -1,6 +1,5 @@
 package dev.covey.master.reign;
 
-import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.address.HoldEffect;
 import dev.covey.master.address.Tenure;
 import dev.covey.master.control.Liveness;
@@ -17,7 +16,7 @@ import dev.covey.master.control.cluster.ClusterController;
 import dev.covey.master.control.cluster.Health;
 import dev.covey.master.control.crew.CrewController;
 import dev.covey.master.control.elastic.ElasticController;
-import dev.covey.master.control.elastic.Loads;
+import dev.covey.master.control.instances.FailureHistoryController;
 import dev.covey.master.control.instances.InstancesController;
 import dev.covey.master.control.membership.MembershipController;
 import dev.covey.master.control.networks.NetworkController;
@@ -35,15 +34,14 @@ import dev.covey.master.dns.PublishEffect;
 import dev.covey.master.dns.Publisher;
 import dev.covey.master.mail.MailEffect;
 import dev.covey.master.mail.Post;
+import dev.covey.master.openstack.ServerCpuMonitor;
 import dev.covey.master.openstack.StackEffect;
 import dev.covey.master.openstack.StackKeeper;
 import dev.covey.master.openstack.Stacks;
 import dev.covey.master.openstack.Traffic;
-import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.master.webhook.Messenger;
 import dev.covey.master.webhook.WebhookEffect;
 import dev.covey.model.Epoch;
-import dev.covey.model.Scale;
 import dev.covey.runtime.clustertime.Jump;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Decision;
@@ -69,12 +67,14 @@ final class Reign {
     private final Engine engine;
     private final Dispatch dispatch;
     private final Traffic traffic;
+    private final ServerCpuMonitor serverCpu;
     private final List<Running> running = new ArrayList<>();
 
     Reign(Epoch epoch, Seat seat, Consumer<Decision> journal) {
         this.epoch = epoch;
         this.seat = seat;
         this.traffic = new Traffic(seat.time().cluster()::now);
+        this.serverCpu = new ServerCpuMonitor(seat.time().clock(), seat.time().cluster()::now);
         Running controllers = new Running();
         Running sessions = new Running();
         this.dispatch =
@@ -182,7 +182,7 @@ final class Reign {
                         .effector(seat.threads(), seat.store().store());
         Effector stacks =
                 new StackKeeper(new Stacks(seat.time().clock()), seat.secrets().opener())
-                        .effector(seat.threads(), seat.store().store(), traffic);
+                        .effector(seat.threads(), seat.store().store(), traffic, serverCpu);
         Effector webhook =
                 new Messenger(seat.secrets().opener(), seat.time().clock())
                         .effector(seat.threads(), seat.store().store());
@@ -207,9 +207,9 @@ final class Reign {
                 new PlacementController(),
                 new RoutesController(),
                 new InstancesController(liveness()),
-                new ElasticController(new MeasuredLoads(seat.telemetry(), traffic)),
+                new ElasticController(new MeasuredLoads(seat.telemetry(), traffic, serverCpu)),
                 new FailureHistoryController(),
-new CrewController(),
+                new CrewController(),
                 new StackController(),
                 new NetworkController(),
                 new OperationsController(seat.jobs()),
@@ -225,8 +225,6 @@ new CrewController(),
                 new PruningController(),
                 new AccessController());
     }
-
-    
 
     private boolean inGroup(String node) {
         return seat.store().quorum().view().member(node).isPresent();

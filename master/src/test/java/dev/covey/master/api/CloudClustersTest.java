@@ -3,6 +3,9 @@ package dev.covey.master.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.openstack.CloudStub;
+import dev.covey.model.Setting;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,7 +81,10 @@ final class CloudClustersTest {
                         List.of("\"small\"", "\"m9\"", "flavor"),
                         List.of("\"port\"", "\"zone\": \"a\", \"port\"", "zone"),
                         List.of("\"port\"", "\"command\": [\"a\"], \"port\"", "command"),
-                        List.of("\"port\"", "\"maxSize\": 4, \"port\"", "busy"),
+                        List.of(
+                                "\"port\"",
+                                "\"maxSize\": 4, \"scaleBy\": \"requests:5\", \"port\"",
+                                "scaleBy"),
                         List.of("openstack", "workers", "image"))) {
             Caller.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
@@ -133,5 +139,22 @@ final class CloudClustersTest {
         JsonNode elastic = root.get(shop).json().path("elastic");
         assertThat(elastic.path("userData").asBoolean(true)).isFalse();
         assertThat(elastic.path("imageName").asString("")).isEqualTo("app-v2");
+    }
+
+    @Test
+    void serversGetTheCpuReporterOnceTheClusterScalesByCpuAndKeepIt() {
+        added();
+        String shop = made();
+        assertThat(cpuReporting()).isEqualTo(Setting.CpuReporting.NONE);
+        String tooLong = "{\"maxSize\": 4, \"userData\": \"%s\"}".formatted("#".repeat(45_000));
+        assertThat(root.patch(shop, tooLong).text()).contains("32 KiB");
+        assertThat(root.patch(shop, "{\"maxSize\": 4}").status()).isEqualTo(202);
+        assertThat(root.patch(shop, "{\"maxSize\": 1}").status()).isEqualTo(200);
+        assertThat(cpuReporting()).isEqualTo(Setting.CpuReporting.CONSOLE);
+    }
+
+    private Setting.CpuReporting cpuReporting() {
+        var shop = new Resources(rig.store.view()).find(Type.CLUSTER, "shop");
+        return shop.spec().elastic().orElseThrow().member().setting().cpuReporting();
     }
 }

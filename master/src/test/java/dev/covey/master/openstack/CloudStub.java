@@ -113,6 +113,23 @@ public final class CloudStub implements AutoCloseable {
         }
     }
 
+    /** Tokens that are issued from now on list Gnocchi in their catalogue. */
+    void offerGnocchi() {
+        cloud.hasGnocchi = true;
+    }
+
+    /** Sets the console output of all servers. */
+    void console(String output) {
+        cloud.console = output;
+    }
+
+    /** Answers the next matching request with this JSON. */
+    void reply(String request, String json) {
+        instead(
+                request,
+                exchange -> send(exchange, new Answer(200, Json.readTree(Json.utf8(json)))));
+    }
+
     /** Somebody deletes the thing with this id by hand. */
     public void lose(String id) {
         synchronized (cloud) {

@@ -25,6 +25,8 @@ final class PlayedCloud {
     private final String base;
     private final String password;
     private int made;
+    volatile boolean hasGnocchi;
+    volatile String console = "";
 
     PlayedCloud(String base, String password) {
         this.base = base;
@@ -63,6 +65,9 @@ final class PlayedCloud {
         if (path.stream().anyMatch(lost::contains)) {
             return Answer.refusal(404, "It could not be found.");
         }
+        if (body.has("os-getConsoleOutput")) {
+            return new Answer(200, Json.object().put("output", console));
+        }
         if (path.getLast().equals("action")) {
             return save(path.get(2), body.path("createImage"));
         }
@@ -96,6 +101,9 @@ final class PlayedCloud {
         about.put("expires_at", "2030-01-01T01:00:00.000000Z");
         ArrayNode catalog = about.putArray("catalog");
         for (Component service : Component.values()) {
+            if (service == Component.GNOCCHI && !hasGnocchi) {
+                continue;
+            }
             ObjectNode entry = catalog.addObject().put("type", service.type());
             entry.putArray("endpoints")
                     .addObject()
@@ -173,6 +181,8 @@ final class PlayedCloud {
             case "os-keypairs" ->
                     answer.putArray("keypairs").addObject().putObject("keypair").put("name", "lab");
             default -> {
+                answer.putObject("server").putObject("flavor").put("id", "id-of-large");
+                answer.putObject("flavor").put("vcpus", 4);
                 answer.putObject("loadbalancer").put("vip_address", "10.9.0.5");
                 answer.putObject("floatingip").put("floating_ip_address", "203.0.113.5");
             }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.Check;
 import dev.covey.model.CloudSpec;
+import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Entrance;
 import dev.covey.model.ElasticSpec.Rollout;
@@ -45,7 +45,9 @@ record ElasticForm(
         String flavor,
         String backendNetwork,
         String keypair,
-        List<String> capabilities, int maxProcesses, List<String> command,
+        List<String> capabilities,
+        int maxProcesses,
+        List<String> command,
         String zone,
         int minSize,
         int maxSize,
@@ -83,7 +85,9 @@ record ElasticForm(
                     "",
                     "",
                     "",
-                    List.of(), ContainerPrivileges.DEFAULT.maxProcesses(), List.of(),
+                    List.of(),
+                    ContainerPrivileges.DEFAULT.maxProcesses(),
+                    List.of(),
                     "",
                     1,
                     0,
@@ -116,7 +120,9 @@ record ElasticForm(
                 member.image(),
                 member.flavor(),
                 member.setting().network(),
-                member.setting().keypair(), member.setting().privileges().capabilities(), member.setting().privileges().maxProcesses(),
+                member.setting().keypair(),
+                member.setting().privileges().capabilities(),
+                member.setting().privileges().maxProcesses(),
                 spec.vpn().isPresent() ? List.of() : member.command(),
                 member.wish().zone(),
                 spec.scale().least(),
@@ -175,7 +181,9 @@ record ElasticForm(
     ElasticSpec spec(
             Resources resources, ElasticSecrets.Kept secrets, Optional<ElasticSpec> before) {
         InstanceSpec member =
-                cloud.isEmpty() ? onWorkers(resources, secrets) : abroad(resources, secrets);
+                cloud.isEmpty()
+                        ? onWorkers(resources, secrets)
+                        : abroad(resources, secrets, before);
         int version = before.map(b -> b.version() + (b.member().equals(member) ? 0 : 1)).orElse(1);
         return new ElasticSpec(
                 member,
@@ -261,10 +269,15 @@ record ElasticForm(
                 List.of(),
                 new InstanceSpec.Wish("", zone, "", ""),
                 InstanceClass.REPLICA,
-                new Given(backendNetwork, keypair, new ContainerPrivileges(capabilities, maxProcesses)).setting(resources, secrets.userData()));
+                new Given(
+                                backendNetwork,
+                                keypair,
+                                new ContainerPrivileges(capabilities, maxProcesses))
+                        .setting(resources, secrets.userData()));
     }
 
-    private InstanceSpec abroad(Resources resources, ElasticSecrets.Kept secrets) {
+    private InstanceSpec abroad(
+            Resources resources, ElasticSecrets.Kept secrets, Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
         Check.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
         Check.that(
@@ -273,15 +286,16 @@ record ElasticForm(
                 "none in a cloud: use userData",
                 "one");
         Check.that(zone.isEmpty(), "zone", "none in a cloud", zone);
-Check.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
-Check.that(maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(), "maxProcesses", "none in a cloud", maxProcesses);
+        Check.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
         Check.that(
-                maxSize == 0
-                        || maxSize == minSize
-                        || scaleBy.startsWith("connections:")
-                        || !vpnRoute.isEmpty(),
+                maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(),
+                "maxProcesses",
+                "none in a cloud",
+                maxProcesses);
+        Check.that(
+                maxSize == 0 || maxSize == minSize || !scaleBy.startsWith("requests:"),
                 "scaleBy",
-                "connections:N in a cloud, whose servers do not say how busy they are",
+                "cpu or connections:N in a cloud, whose load balancer does not count requests",
                 scaleBy);
         Check.that(
                 vpnRoute.isEmpty() || secrets.userData().isEmpty(),
@@ -296,6 +310,8 @@ Check.that(maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(), "maxProce
                         backendNetwork.isEmpty() ? where.spec().network() : backendNetwork,
                         "",
                         keypair,
-                        secrets.userData()));
+                        secrets.userData(),
+                        ContainerPrivileges.DEFAULT,
+                        CpuReportingPolicy.choose(this, secrets.userData(), before)));
     }
 }

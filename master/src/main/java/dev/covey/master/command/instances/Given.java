@@ -1,7 +1,7 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.Check;
+import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.Sealed;
 import dev.covey.model.Setting;
 import dev.covey.model.Type;
@@ -23,7 +23,9 @@ public record Given(String network, String keypair, ContainerPrivileges privileg
                 network.isEmpty() ? "" : resources.find(Type.NETWORK, network).id(),
                 "",
                 keypair.isEmpty() ? "" : resources.find(Type.KEYPAIR, keypair).id(),
-                userData, privileges);
+                userData,
+                privileges,
+                Setting.CpuReporting.NONE);
     }
 
     /** Refuses a text that is too long for clouds, and so for anybody. */
