@@ -89,7 +89,7 @@ final class BannedCallsTest {
                 ban(
                         "java.lang.ProcessBuilder",
                         NEW,
-                        List.of("agent", "dist", "cli", "store.etcd"),
+                        List.of("agent", "dist", "cli", "store.etcd", "runtime.process"),
                         "masters start no program: let the agent's driver do it"));
     }
 

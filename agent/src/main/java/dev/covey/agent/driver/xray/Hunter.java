@@ -35,12 +35,12 @@ final class Hunter {
     /**
      * Ends the user's connections as far as they can be told apart; a warning where they cannot.
      */
-    Optional<String> hunt(long user, Set<Integer> ports) {
+    Optional<String> hunt(long user) {
         try {
             Set<InetAddress> addresses = addresses(user);
             Set<InetAddress> shared = addressesOfOthers(user, addresses);
             List<Flow> quarry = new ArrayList<>();
-            for (int port : ports) {
+            for (int port : ports()) {
                 for (Flow flow : cutter.on(port)) {
                     InetAddress from = flow.remote().getAddress();
                     boolean alone = addresses.contains(from) && !shared.contains(from);
@@ -63,6 +63,14 @@ final class Hunter {
             LOG.warn("user {} cannot be looked for", user, e);
             return Optional.empty();
         }
+    }
+
+    private List<Integer> ports() throws DriverException {
+        return api.tags().stream()
+                .flatMap(tag -> CoreTag.parse(tag).stream())
+                .map(CoreTag::port)
+                .distinct()
+                .toList();
     }
 
     private Set<InetAddress> addresses(long user) throws DriverException {

@@ -326,8 +326,8 @@ public final class XrayDriver implements VpnDriver {
         List<Long> growing = pursuit.next(reading);
         if (!growing.isEmpty()) {
             Hunter hunter = new Hunter(current.api(), connections, cutter);
-            Set<Integer> ports = ports(current);
-            growing.forEach(user -> pursuitWarning = hunter.hunt(user, ports));
+
+            growing.forEach(user -> pursuitWarning = hunter.hunt(user));
             listener.run();
         }
         if (now - sweptAt > SWEEP_NANOS) {
@@ -337,18 +337,6 @@ public final class XrayDriver implements VpnDriver {
             connections.ports().forEach(port -> living.addAll(cutter.on(port)));
             connections.keepOnly(living, now);
         }
-    }
-
-    private static Set<Integer> ports(Supervisor.Link current) {
-        Set<Integer> ports = new HashSet<>();
-        try {
-            current.api()
-                    .tags()
-                    .forEach(tag -> CoreTag.parse(tag).ifPresent(t -> ports.add(t.port())));
-        } catch (DriverException e) {
-            LOG.warn("inbounds cannot be listed", e);
-        }
-        return ports;
     }
 
     @Override
