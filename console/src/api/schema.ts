@@ -87,6 +87,9 @@ export interface Elastic {
   instancePort: number;
   protocol: "http" | "tcp";
   healthPath: string;
+  requestTimeoutSeconds: number;
+  maxConnectionsPerClient: number;
+  trustedProxies: string[];
   drainSeconds: number;
   rollout: {
     mode: "lazy" | "rolling";

@@ -20,6 +20,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
 };
 
 const AccessElastic = lazy(() => import("~/forms/AccessElastic"));
+const BalancerSettings = lazy(() => import("~/forms/BalancerSettings"));
 const ElasticDomains = lazy(() => import("~/forms/ElasticDomains"));
 const EditInbound = lazy(() => import("~/forms/EditInbound"));
 const EditNode = lazy(() => import("~/forms/EditNode"));
@@ -56,6 +57,7 @@ const ABOUT: Record<string, KindName> = {
   "size-elastic": "clusters",
   "domains-elastic": "clusters",
   "access-elastic": "clusters",
+  "balancer-elastic": "clusters",
   "rollout-cluster": "clusters",
   "forget-cluster": "clusters",
   "edit-inbound": "inbounds",
@@ -126,6 +128,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
       return <ElasticDomains item={item as Kinds["clusters"]} onClose={onClose} />;
     case "access-elastic":
       return <AccessElastic item={item as Kinds["clusters"]} onClose={onClose} />;
+    case "balancer-elastic":
+      return <BalancerSettings item={item as Kinds["clusters"]} onClose={onClose} />;
     case "rollout-cluster":
       return <RolloutCluster item={item as Kinds["clusters"]} onClose={onClose} />;
     case "delete-elastic":

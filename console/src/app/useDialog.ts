@@ -10,6 +10,7 @@ export type DialogKind =
   | "size-elastic"
   | "domains-elastic"
   | "access-elastic"
+  | "balancer-elastic"
   | "rollout-cluster"
   | "delete-elastic"
   | "delete-cluster"

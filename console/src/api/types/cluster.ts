@@ -77,6 +77,10 @@ export interface Elastic {
     cpu: number | null;
   }[];
   /** What leads to them. */
+  drainSeconds: number;
+  requestTimeoutSeconds: number;
+  maxConnectionsPerClient: number;
+  trustedProxies: string[];
   balancers: { address: string; port: number; serves: boolean }[];
   domains: DomainState[];
   /** What leads into their network by SSH; its address is empty before it runs. */

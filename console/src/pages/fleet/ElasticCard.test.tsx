@@ -71,6 +71,18 @@ test("an elastic cluster is given another network and no bastion", async ({ page
   await expect(shop).not.toContainText("ssh -J");
 });
 
+test("the settings of a load balancer are saved", async ({ page, enter }) => {
+  await enter("/");
+  await open(page, "Load balancer…");
+  await page.getByLabel("Request time-out").fill("5");
+  await page.getByLabel("Trusted proxies").fill("192.0.2.0/24, 2001:db8::/32");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("shop is changed")).toBeVisible();
+  await open(page, "Load balancer…");
+  await expect(page.getByLabel("Request time-out")).toHaveValue("5");
+  await expect(page.getByLabel("Trusted proxies")).toHaveValue("192.0.2.0/24\n2001:db8::/32");
+});
+
 test("an elastic cluster is reached under a domain", async ({ page, enter }) => {
   await enter("/");
   await open(page, "Domains…");

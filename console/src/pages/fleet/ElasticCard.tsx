@@ -18,7 +18,10 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
         <h2 className={styles["name"]}>{name}</h2>
         <State state={status.state} pill />
         <span className={styles["since"]}>
-          {elastic.balancers.map((front) => `${front.address}:${front.port}`).join(", ")}
+          {elastic.balancers
+            .filter((front) => front.serves)
+            .map((front) => `${front.address}:${front.port}`)
+            .join(", ")}
         </span>
         <span className={styles["actions"]}>
           <ElasticMenu cluster={cluster} />

@@ -1,4 +1,4 @@
-import { EllipsisVertical, Globe, KeyRound, RefreshCw, Scaling, Trash2 } from "lucide-react";
+import { EllipsisVertical, Globe, KeyRound, RefreshCw, Scaling, Split, Trash2 } from "lucide-react";
 import type { Cluster } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
@@ -28,6 +28,13 @@ export function ElasticMenu(props: { cluster: Cluster }) {
         onSelect={() => show("domains-elastic", id)}
       >
         Domains…
+      </MenuItem>
+      <MenuItem
+        icon={<Split size={14} />}
+        reason={reason ?? abroad ?? (hidden === undefined ? undefined : "A VPN has none.")}
+        onSelect={() => show("balancer-elastic", id)}
+      >
+        Load balancer…
       </MenuItem>
       <MenuItem
         icon={<KeyRound size={14} />}

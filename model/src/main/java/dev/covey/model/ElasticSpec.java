@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -105,7 +106,9 @@ public record ElasticSpec(
      *     that it takes connections. Only for HTTP
      * @param tlsPort where the same is served by TLS, once there is a domain with a certificate
      * @param onlyTls whether {@code port} then sends everybody on to {@code tlsPort}. Only for HTTP
-     * @param drainSeconds how long connections of an instance that is to go may take to end
+     * @param drainSeconds how long connections of a leaving instance or load balancer may take to
+     *     end
+     * @param clients what load balancers on workers accept from clients
      */
     public record Entrance(
             int port,
@@ -114,7 +117,8 @@ public record ElasticSpec(
             String healthPath,
             int tlsPort,
             boolean onlyTls,
-            int drainSeconds) {
+            int drainSeconds,
+            ClientPolicy clients) {
 
         /** The port that browsers take. */
         public static final int TLS = 443;
@@ -146,6 +150,8 @@ public record ElasticSpec(
                     "false with protocol tcp",
                     onlyTls);
             Check.range("drainSeconds", drainSeconds, 0, 3600);
+            // Missing in rows that earlier versions wrote.
+            clients = Objects.requireNonNullElse(clients, ClientPolicy.DEFAULT);
         }
     }
 

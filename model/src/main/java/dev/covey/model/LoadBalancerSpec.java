@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What leads connections from one worker to the instances of an elastic cluster.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param domains whose certificates it shows, ordered by id
  * @param account digest of the key of the cluster's account at ACME services, for which it answers
  *     questions (RFC 8555, 8.3); empty for none
+ * @param drain empty while it is in service
  */
 public record LoadBalancerSpec(
         String cluster,
@@ -19,7 +21,8 @@ public record LoadBalancerSpec(
         ElasticSpec.Entrance entrance,
         List<Member> members,
         List<Shown> domains,
-        String account)
+        String account,
+        Optional<BalancerDrain> drain)
         implements Spec {
 
     /**
@@ -50,9 +53,30 @@ public record LoadBalancerSpec(
         domains = List.copyOf(domains);
     }
 
+    /** One that is in service. */
+    public LoadBalancerSpec(
+            String cluster,
+            String node,
+            ElasticSpec.Entrance entrance,
+            List<Member> members,
+            List<Shown> domains,
+            String account) {
+        this(cluster, node, entrance, members, domains, account, Optional.empty());
+    }
+
     /** The same on another worker. */
     public LoadBalancerSpec on(String other) {
-        return new LoadBalancerSpec(cluster, other, entrance, members, domains, account);
+        return new LoadBalancerSpec(cluster, other, entrance, members, domains, account, drain);
+    }
+
+    /** The same in another phase of a drain, or back in service. */
+    public LoadBalancerSpec withDrain(Optional<BalancerDrain> next) {
+        return new LoadBalancerSpec(cluster, node, entrance, members, domains, account, next);
+    }
+
+    /** Whether it is in this phase of a drain. */
+    public boolean isIn(BalancerDrain.Phase phase) {
+        return drain.filter(current -> current.phase() == phase).isPresent();
     }
 
     /** Where it listens. */

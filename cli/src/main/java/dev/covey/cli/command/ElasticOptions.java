@@ -86,8 +86,28 @@ final class ElasticOptions {
     @Option(
             names = "--drain",
             paramLabel = "SECONDS",
-            description = "How long connections may take to end before an instance goes (30).")
+            description =
+                    "How long requests may take to finish before an instance or a load balancer"
+                            + " stops (60).")
     @Nullable Integer drainSeconds;
+
+    @Option(
+            names = "--request-timeout",
+            paramLabel = "SECONDS",
+            description = "How long a client may take to send its HTTP request (10).")
+    @Nullable Integer requestTimeoutSeconds;
+
+    @Option(
+            names = "--max-client-connections",
+            paramLabel = "N",
+            description = "How many connections one address may keep open; 0 for no limit (500).")
+    @Nullable Integer maxConnectionsPerClient;
+
+    @Option(
+            names = "--trusted-proxy",
+            paramLabel = "CIDR",
+            description = "Keep X-Forwarded headers from this address or range; '' for none.")
+    @Nullable List<String> trustedProxies;
 
     @Option(
             names = "--dns-name",
@@ -150,6 +170,8 @@ final class ElasticOptions {
 
     /** The fields of the API, and some more. */
     ObjectNode body(@Nullable Object... more) {
+        List<String> periods = withoutBlanks(schedules);
+        List<String> proxies = withoutBlanks(trustedProxies);
         ObjectNode body = Api.body(more);
         body.setAll(
                 Api.body(
@@ -159,7 +181,7 @@ final class ElasticOptions {
                         "scaleOutThreshold", growAbove,
                         "scaleInThreshold", shrinkBelow,
                         "scaleBy", scaleBy,
-                        "schedules", schedules(),
+                        "schedules", periods,
                         "port", port,
                         "instancePort", instancePort,
                         "protocol", protocol,
@@ -167,6 +189,9 @@ final class ElasticOptions {
                         "tlsPort", tlsPort,
                         "onlyTls", onlyTls,
                         "drainSeconds", drainSeconds,
+                        "requestTimeoutSeconds", requestTimeoutSeconds,
+                        "maxConnectionsPerClient", maxConnectionsPerClient,
+                        "trustedProxies", proxies,
                         "dnsName", dnsName,
                         "createBastion", bastion,
                         "bastionImage", bastionImage,
@@ -179,8 +204,8 @@ final class ElasticOptions {
         return body;
     }
 
-    private @Nullable List<String> schedules() {
-        return schedules == null ? null : schedules.stream().filter(s -> !s.isBlank()).toList();
+    private static @Nullable List<String> withoutBlanks(@Nullable List<String> values) {
+        return values == null ? null : values.stream().filter(s -> !s.isBlank()).toList();
     }
 
     /** How instances are replaced; nothing if nothing was said. */

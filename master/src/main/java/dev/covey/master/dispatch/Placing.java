@@ -1,5 +1,7 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.model.BalancerDrain.Phase;
+import dev.covey.model.ClientPolicy;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec.Entrance.Protocol;
 import dev.covey.model.ImageSpec;
@@ -62,6 +64,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                 case LOAD_BALANCER ->
                         resources
                                 .get(Type.LOAD_BALANCER, key.id())
+                                .filter(balancer -> !balancer.spec().isIn(Phase.STOPPED))
                                 .map(balancer -> balancer(balancer, resources));
                 case SEGMENT -> resources.get(Type.SEGMENT, key.id()).map(Placing::segment);
                 default ->
@@ -98,6 +101,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
 
     private Placed balancer(Resource<LoadBalancerSpec, NoStatus> balancer, Resources resources) {
         LoadBalancerSpec spec = balancer.spec();
+        ClientPolicy clients = spec.entrance().clients();
         BalancerItem.Builder item =
                 BalancerItem.newBuilder()
                         .setId(balancer.id())
@@ -105,6 +109,10 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                         .setPort(spec.entrance().port())
                         .setHttp(spec.entrance().protocol() == Protocol.HTTP)
                         .setHealthPath(spec.entrance().healthPath())
+                        .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
+                        .setMaxConnectionsPerClient(clients.maxConnectionsPerClient())
+                        .addAllTrustedProxies(clients.trustedProxies())
+                        .setClosing(spec.isIn(Phase.CLOSING))
                         .setAccount(spec.account());
         if (!spec.domains().isEmpty()) {
             item.setTlsPort(spec.entrance().tlsPort()).setOnlyTls(spec.entrance().onlyTls());

@@ -29,6 +29,7 @@ public final class ElasticNames {
     public static Set<String> serving(Resources resources, String cluster) {
         return resources.list(Type.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
+                .filter(balancer -> balancer.spec().drain().isEmpty())
                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
                 .filter(said -> said.state().equals("active"))
                 .map(ObservedBalancer::node)

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * What a worker last reported of a load balancer, in the row {@code o/load-balancer/ID}.
  *
- * @param state active or failed
+ * @param state active, failed, draining or stopped
  * @param why one sentence if it does not serve
  * @param members how the instances behind it are, by id
  */
@@ -45,6 +45,11 @@ public record ObservedBalancer(String node, String state, String why, Map<String
 
     private static ObservedBalancer read(Row row) {
         return Json.read(row.value(), ObservedBalancer.class);
+    }
+
+    /** Whether it serves and has an instance to send requests to. */
+    public boolean hasHealthyMember() {
+        return state.equals("active") && members.containsValue(Health.UP);
     }
 
     /** The change that writes it. */

@@ -75,6 +75,22 @@ final class ElasticClustersTest {
     }
 
     @Test
+    void loadBalancerSettingsAreValidatedAndKept() {
+        String shop = made();
+        String patch = "{\"requestTimeoutSeconds\": 5, \"trustedProxies\": [\"%s\"]}";
+        for (String bad : List.of("a.example", "10.1", "010.0.0.1", "1.2.3.4/33", "::1\\nx", "")) {
+            assertThat(root.patch(shop, patch.formatted(bad)).text()).contains("an IP address or");
+        }
+        assertThat(root.patch(shop, patch.formatted("2001:db8::/32")).status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"maxConnectionsPerClient\": 7}").status()).isEqualTo(200);
+        JsonNode elastic = root.get(shop).json().path("elastic");
+        assertThat(elastic.path("drainSeconds").asInt(0)).isEqualTo(60);
+        assertThat(elastic.path("requestTimeoutSeconds").asInt(0)).isEqualTo(5);
+        assertThat(elastic.path("maxConnectionsPerClient").asInt(0)).isEqualTo(7);
+        assertThat(elastic.at("/trustedProxies/0").asString("")).isEqualTo("2001:db8::/32");
+    }
+
+    @Test
     void onlyWhatInstancesAreMadeOfStartsAnOperation() {
         String shop = made();
         assertThat(root.patch(shop, "{\"maxSize\": 5}").status()).isEqualTo(200);

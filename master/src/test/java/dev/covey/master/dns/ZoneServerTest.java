@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.rows.ObservedBalancer;
+import dev.covey.model.ClientPolicy;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.DnsZone;
 import dev.covey.model.ElasticSpec;
@@ -139,7 +140,14 @@ class ZoneServerTest {
                         1,
                         new Scale(1, 1, 0.7, 0.2),
                         new ElasticSpec.Entrance(
-                                80, 80, ElasticSpec.Entrance.Protocol.HTTP, "", 443, false, 0),
+                                80,
+                                80,
+                                ElasticSpec.Entrance.Protocol.HTTP,
+                                "",
+                                443,
+                                false,
+                                0,
+                                ClientPolicy.DEFAULT),
                         ElasticSpec.Rollout.LAZY);
         seed.create("shop", ClusterSpec.elastic(shop));
         seed.create(

@@ -2,6 +2,7 @@ package dev.covey.simulation.chronicle;
 
 import dev.covey.master.rows.Counter;
 import dev.covey.master.rows.UsageMark;
+import dev.covey.model.BalancerDrain;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
@@ -116,7 +117,8 @@ public final class RowLines {
         }
         if (now.spec() instanceof LoadBalancerSpec balancer) {
             chronicle.say(
-                    who(key) + " on " + names.of(Kind.NODE, balancer.node()), leads(balancer));
+                    who(key) + " on " + names.of(Kind.NODE, balancer.node()),
+                    balancer.drain().map(BalancerDrain::describe).orElseGet(() -> leads(balancer)));
             return;
         }
         if (now.spec() instanceof ClusterSpec cluster && cluster.elastic().isPresent()) {

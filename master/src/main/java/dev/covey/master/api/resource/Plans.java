@@ -75,6 +75,7 @@ final class Plans {
     private void refusal(Resource<NodeSpec, NodeStatus> node) {
         try {
             DeleteNode.check(resources, node, "");
+            DeleteNode.checkEmpty(resources, node);
             if (node.spec().mayVote()) {
                 new Departure(live.quorum().view(), resources).check(node, false);
             }

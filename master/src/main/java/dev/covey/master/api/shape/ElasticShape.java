@@ -5,6 +5,7 @@ import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.telemetry.Telemetry;
+import dev.covey.model.BalancerDrain;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -143,6 +144,7 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.put("masquerade", spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""));
         shape.put("dnsName", spec.dnsName());
         shape.put("drainSeconds", spec.entrance().drainSeconds());
+        shape.setAll(Json.tree(spec.entrance().clients()));
         shape.putObject("rollout")
                 .put("mode", Words.of(spec.rollout().mode()))
                 .put("maxSurge", spec.rollout().surge())
@@ -190,8 +192,17 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.put("nodeName", node.map(Resource::name).orElse(""));
         shape.put("address", node.map(n -> n.spec().publicAddress()).orElse(""));
         shape.put("port", balancer.spec().entrance().port());
-        shape.put("serves", observed.filter(o -> o.state().equals("active")).isPresent());
-        shape.put("why", observed.map(ObservedBalancer::why).orElse("It has not reported yet."));
+        shape.put(
+                "serves",
+                balancer.spec().drain().isEmpty()
+                        && observed.filter(o -> o.state().equals("active")).isPresent());
+        shape.put(
+                "why",
+                balancer.spec()
+                        .drain()
+                        .map(BalancerDrain::describe)
+                        .or(() -> observed.map(ObservedBalancer::why))
+                        .orElse("It has not reported yet."));
     }
 
     private void stack(ObjectNode shape, ElasticSpec spec, String cluster) {

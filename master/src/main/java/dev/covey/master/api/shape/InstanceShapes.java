@@ -1,6 +1,7 @@
 package dev.covey.master.api.shape;
 
 import dev.covey.master.rows.ObservedBalancer;
+import dev.covey.model.BalancerDrain;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -101,8 +102,16 @@ record InstanceShapes(Resources resources) {
         shape.put("port", balancer.entrance().port());
         shape.put("protocol", Words.of(balancer.entrance().protocol()));
         Optional<ObservedBalancer> observed = ObservedBalancer.of(resources.view(), id);
-        shape.put("serves", observed.filter(o -> o.state().equals("active")).isPresent());
-        shape.put("why", observed.map(ObservedBalancer::why).orElse("It has not reported yet."));
+        shape.put(
+                "serves",
+                balancer.drain().isEmpty()
+                        && observed.filter(o -> o.state().equals("active")).isPresent());
+        shape.put(
+                "why",
+                balancer.drain()
+                        .map(BalancerDrain::describe)
+                        .or(() -> observed.map(ObservedBalancer::why))
+                        .orElse("It has not reported yet."));
         ArrayNode members = shape.putArray("members");
         for (LoadBalancerSpec.Member member : balancer.members()) {
             members.addObject()

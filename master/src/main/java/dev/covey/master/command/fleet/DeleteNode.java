@@ -4,6 +4,7 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
+import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceSpec;
@@ -46,7 +47,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
         Expect.revision(old, revision);
         check(resources, old, "");
-        guests(resources, old);
+        checkEmpty(resources, old);
         List<Resource<InboundSpec, InboundStatus>> inbounds = inbounds(resources, old.id());
         Draft draft = moment.draft();
         inbounds.stream().limit(MOST_AT_ONCE).forEach(draft::delete);
@@ -78,6 +79,23 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
                     "Expected another master to remain, but '"
                             + node.name()
                             + "' is the last. Join another master first.");
+        }
+    }
+
+    /** Refuses a node that still has instances, or a load balancer in the middle of a drain. */
+    public static void checkEmpty(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+        guests(resources, node);
+        boolean draining =
+                resources.list(Type.LOAD_BALANCER).stream()
+                        .map(Resource::spec)
+                        .filter(balancer -> balancer.node().equals(node.id()))
+                        .anyMatch(b -> b.isIn(Phase.WITHDRAWN) || b.isIn(Phase.CLOSING));
+        if (draining
+                && node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent()) {
+            throw Expect.conflict(
+                    "balancer_draining",
+                    "Expected no requests on '%s', but a load balancer there is still draining. Try again when 'covey loadbalancer list' shows it as stopped."
+                            .formatted(node.name()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.model.Check;
+import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.ElasticSpec;
@@ -63,6 +64,9 @@ record ElasticForm(
         int tlsPort,
         boolean onlyTls,
         int drainSeconds,
+        int requestTimeoutSeconds,
+        int maxConnectionsPerClient,
+        List<String> trustedProxies,
         String dnsName,
         boolean createBastion,
         String bastionImage,
@@ -102,7 +106,10 @@ record ElasticForm(
                     "",
                     Entrance.TLS,
                     false,
-                    30,
+                    60,
+                    ClientPolicy.DEFAULT.requestTimeoutSeconds(),
+                    ClientPolicy.DEFAULT.maxConnectionsPerClient(),
+                    ClientPolicy.DEFAULT.trustedProxies(),
                     "",
                     false,
                     "",
@@ -139,6 +146,9 @@ record ElasticForm(
                 spec.entrance().tlsPort(),
                 spec.entrance().onlyTls(),
                 spec.entrance().drainSeconds(),
+                spec.entrance().clients().requestTimeoutSeconds(),
+                spec.entrance().clients().maxConnectionsPerClient(),
+                spec.entrance().clients().trustedProxies(),
                 spec.dnsName(),
                 spec.bastion().isPresent(),
                 spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
@@ -196,7 +206,8 @@ record ElasticForm(
                         healthPath,
                         tlsPort,
                         onlyTls,
-                        drainSeconds),
+                        drainSeconds,
+                        clients()),
                 new Rollout(
                         Words.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
                         rollout.maxSurge(),
@@ -205,6 +216,18 @@ record ElasticForm(
                 dnsName,
                 bastion(resources, member),
                 vpn(resources));
+    }
+
+    private ClientPolicy clients() {
+        ClientPolicy clients =
+                new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
+        Check.that(
+                clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
+                cloud.isEmpty() ? "vpnRoute" : "cloud",
+                "none with requestTimeoutSeconds, maxConnectionsPerClient or trustedProxies, which"
+                        + " apply to load balancers on workers",
+                "one");
+        return clients;
     }
 
     private Optional<ElasticSpec.Vpn> vpn(Resources resources) {

@@ -11,10 +11,11 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Chooses the workers that lead connections to an elastic cluster. */
 final class Balancers {
@@ -32,23 +33,24 @@ final class Balancers {
 
     /**
      * Ids of the nodes that should have one. Those that have one keep it while they can serve, and
-     * also when they are not heard from and nobody can take their place: they may serve.
+     * also when they are not heard from and nobody can take their place: they may serve. The oldest
+     * load balancers win, so a worker that returns takes over from its stand-in.
      *
      * @param wanted what it is to be, wherever
      */
     List<String> chosen(
             LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
-        Set<String> has = new HashSet<>();
-        present.forEach(b -> has.add(b.spec().node()));
+        Map<String, Instant> has = new HashMap<>();
+        present.forEach(b -> has.put(b.spec().node(), b.meta().createdAt()));
         return now.list(Type.NODE).stream()
                 .filter(Balancers::isInService)
                 .filter(
                         node ->
-                                has.contains(node.id())
+                                has.containsKey(node.id())
                                         || (serves(node) && areFree(node, wanted.ports())))
                 .sorted(
                         Comparator.comparing((Resource<NodeSpec, NodeStatus> n) -> !serves(n))
-                                .thenComparing(n -> !has.contains(n.id()))
+                                .thenComparing(n -> has.getOrDefault(n.id(), Instant.MAX))
                                 .thenComparing(Resource::id))
                 .map(Resource::id)
                 .limit(HOW_MANY)

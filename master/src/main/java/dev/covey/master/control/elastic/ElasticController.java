@@ -63,6 +63,7 @@ public final class ElasticController implements Controller {
                 Key.statusPrefix(Kind.INBOUND),
                 DomainAccount.ROW,
                 Key.statusPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE),
                 ObservedNode.PREFIX,
                 ObservedBalancer.PREFIX,

@@ -20,11 +20,11 @@ import dev.covey.runtime.control.Situation;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Brings the load balancers of a cluster to its instances as they are. */
 record Fronts(
@@ -47,7 +47,7 @@ record Fronts(
                         .flatMap(i -> member(i, leaving.contains(i.id())).stream())
                         .sorted(Comparator.comparing(Member::instance))
                         .toList();
-        Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new HashMap<>();
+        Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<Shown> domains = domains();
         String account = DomainAccount.of(now.view()).map(DomainAccount::thumbprint).orElse("");
@@ -64,8 +64,23 @@ record Fronts(
                 draft.update(is, wanted);
             }
         }
-        present.values().forEach(draft::delete);
-        return !chosen.isEmpty();
+        BalancerDrainer drainer = new BalancerDrainer(now, situation.time());
+        boolean replaced =
+                all.balancers().stream()
+                        .filter(b -> chosen.contains(b.spec().node()))
+                        .anyMatch(drainer::takesRequests);
+        boolean reached = !chosen.isEmpty();
+        for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
+            LoadBalancerSpec wanted =
+                    any.on(spare.spec().node()).withDrain(drainer.next(spare, replaced));
+            if (drainer.isObsolete(wanted)) {
+                draft.delete(spare);
+            } else if (!spare.spec().equals(wanted)) {
+                draft.update(spare, wanted);
+            }
+            reached |= drainer.takesRequests(spare);
+        }
+        return reached;
     }
 
     /** Those with a certificate: the others cannot be served by TLS yet. */

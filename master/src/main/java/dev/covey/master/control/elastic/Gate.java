@@ -12,9 +12,11 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Meta;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Setting;
+import dev.covey.model.Type;
 import dev.covey.runtime.control.Situation;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -38,18 +40,26 @@ record Gate(
                     "-c",
                     "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
 
-    /** One that is made of something else goes first, and the next look makes another. */
+    /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void settle(Draft draft) {
         ElasticSpec spec = cluster.spec().elastic().orElseThrow();
         Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.isAbroad());
         for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
-            if (wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
+            if (isOnDrainedWorker(each)
+                    || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
                 draft.delete(each);
             }
         }
         if (wanted.isPresent() && all.bastions().isEmpty()) {
             make(wanted.get(), spec, draft);
         }
+    }
+
+    private boolean isOnDrainedWorker(Resource<InstanceSpec, InstanceStatus> bastion) {
+        return bastion.status()
+                .flatMap(status -> now.get(Type.NODE, status.node()))
+                .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
+                .isPresent();
     }
 
     private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {

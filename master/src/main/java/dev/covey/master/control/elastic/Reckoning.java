@@ -162,7 +162,9 @@ final class Reckoning {
         }
         return spec.scale().measure() == Scale.Measure.CPU
                 ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
-                : all.balancers().stream().map(balancer -> balancer.spec().node());
+                : all.balancers().stream()
+                        .filter(balancer -> BalancerDrainer.isReporting(now, balancer.spec()))
+                        .map(balancer -> balancer.spec().node());
     }
 
     /** A version of which no instance answers is given up where there is one that did. */

@@ -8,6 +8,7 @@ import dev.covey.master.rows.ElasticState.Seen;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedBalancer.Health;
 import dev.covey.master.rows.ObservedStack;
+import dev.covey.model.BalancerDrain;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceSpec;
@@ -44,6 +45,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
     Optional<String> fault() {
         return Stream.concat(
                         all.balancers().stream()
+                                .filter(b -> b.spec().drain().isEmpty())
                                 .flatMap(b -> ObservedBalancer.of(now.view(), b.id()).stream())
                                 .filter(b -> b.state().equals("failed"))
                                 .map(ObservedBalancer::why),
@@ -58,7 +60,9 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
     }
 
     private Stream<Map<String, Health>> onWorkers() {
+        // The last report of a silent worker is out of date once others have taken over.
         return all.balancers().stream()
+                .filter(b -> BalancerDrainer.isReporting(now, b.spec()))
                 .flatMap(
                         b ->
                                 ObservedBalancer.of(now.view(), b.id())
@@ -106,7 +110,14 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
                 Optional.ofNullable(before.leaving().get(instance.id())),
                 isDisplaced(instance),
                 instance.meta().labels().containsKey(PROTECTED),
-                !opinions.isEmpty() && opinions.stream().allMatch(o -> o == Health.IDLE));
+                !opinions.isEmpty()
+                        && opinions.stream().allMatch(o -> o == Health.IDLE)
+                        && !hasUnreportedRequests());
+    }
+
+    /** A load balancer that is closing cannot tell which instances its last requests went to. */
+    private boolean hasUnreportedRequests() {
+        return all.balancers().stream().anyMatch(b -> b.spec().isIn(BalancerDrain.Phase.CLOSING));
     }
 
     private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {

@@ -11,6 +11,7 @@ import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.HeldStack;
 import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.rows.ObservedStack.Server;
+import dev.covey.model.ClientPolicy;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
@@ -57,7 +58,8 @@ class StackControllerTest {
                 InstanceSpec.abroad(image, "m1.small", place),
                 version,
                 new Scale(size, size, 0.7, 0.2),
-                new Entrance(80, 8080, Entrance.Protocol.HTTP, "", 443, false, 20),
+                new Entrance(
+                        80, 8080, Entrance.Protocol.HTTP, "", 443, false, 20, ClientPolicy.DEFAULT),
                 ROLLING);
     }
 

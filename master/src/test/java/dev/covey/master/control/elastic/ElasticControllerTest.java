@@ -160,6 +160,7 @@ final class ElasticControllerTest {
         assertThat(web.instances())
                 .noneMatch(i -> i.status().map(InstanceStatus::node).orElse("").equals(gone));
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER))
+                .filteredOn(b -> b.spec().drain().isEmpty())
                 .hasSize(2)
                 .noneMatch(b -> b.spec().node().equals(gone));
     }

@@ -8,6 +8,8 @@ import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedBalancer.Health;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
+import dev.covey.model.BalancerDrain.Phase;
+import dev.covey.model.ClientPolicy;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Entrance;
@@ -46,6 +48,9 @@ final class Troupe {
     private static final long GIBIBYTE = 1L << 30;
 
     final Set<String> lost = new HashSet<>();
+
+    /** What a load balancer reports once it is told to close. */
+    String closingState = "draining";
 
     /** How many processors' worth of work there is. */
     double work;
@@ -88,7 +93,7 @@ final class Troupe {
                                                 true,
                                                 true,
                                                 true,
-                                                "")))
+                                                "A".repeat(43) + "=")))
                         .put(id));
     }
 
@@ -151,7 +156,8 @@ final class Troupe {
                 member,
                 version,
                 new Scale(least, most, 0.7, 0.2),
-                new Entrance(80, 8080, Entrance.Protocol.HTTP, "", 443, false, 30),
+                new Entrance(
+                        80, 8080, Entrance.Protocol.HTTP, "", 443, false, 30, ClientPolicy.DEFAULT),
                 rollout);
     }
 
@@ -184,7 +190,13 @@ final class Troupe {
                         .members()
                         .forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
                 put(
-                        new ObservedBalancer(balancer.spec().node(), "active", "", members)
+                        new ObservedBalancer(
+                                        balancer.spec().node(),
+                                        balancer.spec().isIn(Phase.CLOSING)
+                                                ? closingState
+                                                : "active",
+                                        "",
+                                        members)
                                 .put(balancer.id()));
             }
         }

@@ -1,0 +1,57 @@
+package dev.covey.model;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * What the load balancers of an elastic cluster accept from clients.
+ *
+ * @param requestTimeoutSeconds how long a client may take to send the headers of an HTTP request
+ *     and the first 16 KB of its body
+ * @param maxConnectionsPerClient open connections from one IPv4 address or IPv6 /64; 0 for no limit
+ * @param trustedProxies addresses or CIDR ranges whose forwarded headers are kept, and which are
+ *     exempt from the connection limit
+ */
+public record ClientPolicy(
+        int requestTimeoutSeconds, int maxConnectionsPerClient, List<String> trustedProxies) {
+
+    /** For a load balancer that faces the internet. */
+    public static final ClientPolicy DEFAULT = new ClientPolicy(10, 500, List.of());
+
+    private static final int MAX_TRUSTED_PROXIES = 100;
+
+    /** No leading zeros: programs disagree on whether they mean octal. */
+    private static final String NUMBER = "(0|[1-9][0-9]{0,2})";
+
+    private static final String RANGE =
+            "((%1$s\\.){3}%1$s|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7})(/%1$s)?".formatted(NUMBER);
+
+    public ClientPolicy {
+        Check.range("requestTimeoutSeconds", requestTimeoutSeconds, 1, 3600);
+        Check.range("maxConnectionsPerClient", maxConnectionsPerClient, 0, 1_000_000);
+        Check.most("trustedProxies", trustedProxies.size(), MAX_TRUSTED_PROXIES);
+        for (String proxy : trustedProxies) {
+            String text = String.valueOf(proxy);
+            Check.that(
+                    isRange(text),
+                    "trustedProxies",
+                    "an IP address or a range such as 192.0.2.0/24",
+                    text);
+        }
+        trustedProxies = List.copyOf(trustedProxies);
+    }
+
+    private static boolean isRange(String text) {
+        if (!text.matches(RANGE)) {
+            return false;
+        }
+        String[] parts = text.split("/", -1);
+        try {
+            int bits = InetAddress.ofLiteral(parts[0]) instanceof Inet4Address ? 32 : 128;
+            return parts.length == 1 || Integer.parseInt(parts[1]) <= bits;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}
