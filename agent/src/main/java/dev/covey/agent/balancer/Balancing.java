@@ -34,10 +34,14 @@ public final class Balancing implements Loop.Step {
     @Override
     public Duration step(long now) {
         Map<String, BalancerItem> wanted = new TreeMap<>();
-        for (Item item : desired.below(PREFIX).items().values()) {
+        Desired.Section section = desired.below(PREFIX);
+        for (Item item : section.items().values()) {
             wanted.put(item.getBalancer().getId(), item.getBalancer());
         }
-        proxy.keepOnly(wanted.keySet());
+        // The state on disk may be lost or behind, so only a master can stop a load balancer.
+        if (section.said() != 0) {
+            proxy.keepOnly(wanted.keySet());
+        }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
         report.items(PREFIX, statuses);
@@ -50,6 +54,10 @@ public final class Balancing implements Loop.Step {
                         .setKey(PREFIX + balancer.getId())
                         .setGeneration(balancer.getGeneration());
         try {
+            if (balancer.getClosing()) {
+                return status.setState(proxy.drain(balancer.getId()) ? "stopped" : "draining")
+                        .build();
+            }
             return status.setState("active").addAllMembers(proxy.serve(balancer)).build();
         } catch (ProxyException e) {
             LOG.debug("port {} is not served", balancer.getPort(), e);

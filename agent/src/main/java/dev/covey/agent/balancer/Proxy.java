@@ -15,6 +15,14 @@ public interface Proxy {
     /** Has one serve as it should; returns how its members are, leaving ones included. */
     List<MemberStatus> serve(BalancerItem balancer) throws ProxyException;
 
+    /**
+     * Closes the ports of a load balancer and lets its requests finish; {@link #serve} opens them
+     * again.
+     *
+     * @return whether its last connection has ended
+     */
+    boolean drain(String balancer) throws ProxyException;
+
     /** What members did within the last seconds. Safe from any thread. */
     List<MemberLoad> loads();
 

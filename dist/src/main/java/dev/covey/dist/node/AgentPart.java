@@ -99,7 +99,7 @@ final class AgentPart implements AutoCloseable {
         DockerEngine engine = closing.add(docker(names));
         Restarts restarts = new Restarts();
         permits = leashed();
-        proxy = closing.add(haproxy(directory));
+        proxy = haproxy(directory);
         tunnels = wireGuard(directory);
         gauge = new Gauge(new ControlGroups(Path.of("/sys/fs/cgroup")), around.clock());
         Talk.Parts parts =

@@ -61,6 +61,13 @@ public final class Porter implements Proxy {
         return balancer.getMembersList().stream().map(this::status).toList();
     }
 
+    @Override
+    public boolean drain(String balancer) {
+        balancers.remove(balancer);
+        turnout.look();
+        return true;
+    }
+
     private MemberStatus status(MemberItem member) {
         return MemberStatus.newBuilder()
                 .setInstance(member.getInstance())

@@ -2,30 +2,22 @@ package dev.covey.agent.balancer.haproxy;
 
 import dev.covey.agent.balancer.ProxyException;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
-import dev.covey.wire.v1.CertificateItem;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberStatus;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,29 +26,21 @@ import org.slf4j.LoggerFactory;
 final class Front implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Front.class);
-    private static final Duration STARTED_WITHIN = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(20);
-    private static final long ENDED_SECONDS = 3;
+    private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(100);
 
-    private static final String CERTIFICATES = "certificates";
-
-    private final Path program;
-    private final Path directory;
+    private final HaproxyProcess process;
     private final RuntimeApi api;
-    private final Clock clock;
     private final Traffic traffic;
-    private @Nullable Process process;
 
-    /** All but the members: another needs another process. */
-    private BalancerItem shape = BalancerItem.getDefaultInstance();
+    /** What this agent was told first. It may come from a disk that is behind the process. */
+    private @Nullable BalancerItem initial;
 
-    private Map<String, String> written = Map.of();
+    private boolean updated;
 
     Front(Path program, Path directory, Clock clock) {
-        this.program = program;
-        this.directory = directory;
-        this.api = new RuntimeApi(directory.resolve("socket"));
-        this.clock = clock;
+        this.process = new HaproxyProcess(program, directory, clock);
+        this.api = process.api();
         this.traffic = new Traffic(clock);
     }
 
@@ -65,34 +49,61 @@ final class Front implements AutoCloseable {
     }
 
     List<MemberStatus> serve(BalancerItem balancer) throws ProxyException {
-        Map<String, String> addresses = addresses(balancer);
-        BalancerItem wanted = balancer.toBuilder().clearMembers().clearGeneration().build();
+        initial = initial == null ? balancer : initial;
+        updated |= !balancer.equals(initial);
         try {
-            boolean runs = process != null && process.isAlive();
-            if (!runs || !wanted.equals(shape)) {
-                write(wanted, addresses);
-                start();
-                shape = wanted;
-            } else if (!addresses.equals(written)) {
-                write(wanted, addresses);
+            Optional<String> running = process.runningFingerprint();
+            if (running.isEmpty()) {
+                checkBeforeListening(balancer);
             }
-            return settle(balancer, addresses);
+            if (!running.orElse("").equals(process.fingerprint(balancer))) {
+                // First, so that members stay up to date even if the reload keeps failing.
+                settle(balancer);
+                process.start(
+                        balancer,
+                        api.servers().values().stream().filter(RuntimeApi.Server::isUp).toList());
+            }
+            settle(balancer);
+            return statuses(balancer);
         } catch (IOException | ProblemException e) {
             throw new ProxyException("HAProxy does not answer: " + e.getMessage(), e);
         }
     }
 
-    /** A member whose host has no address now is left out: it is down. */
-    private static Map<String, String> addresses(BalancerItem balancer) {
-        Map<String, String> addresses = new LinkedHashMap<>();
-        for (MemberItem member : balancer.getMembersList()) {
-            try {
-                addresses.put(member.getInstance(), address(member.getHost(), member.getPort()));
-            } catch (UnknownHostException e) {
-                LOG.debug("{} has no address", member.getHost(), e);
-            }
+    /**
+     * Runs the first checks with the ports closed. A client that is refused tries the other load
+     * balancer; one that gets a 503 does not.
+     */
+    private void checkBeforeListening(BalancerItem balancer) throws IOException, ProxyException {
+        process.start(balancer.toBuilder().clearPort().clearTlsPort().build(), List.of());
+        settle(balancer);
+        for (int i = 0;
+                i < FIRST_CHECKS.dividedBy(POLL)
+                        && !api.servers().values().stream().allMatch(RuntimeApi.Server::isUp);
+                i++) {
+            Tasks.pause(POLL);
         }
-        return addresses;
+    }
+
+    /** Closes the ports; returns whether the last connection has ended. */
+    boolean drain() throws ProxyException {
+        traffic.count(List.of());
+        try {
+            process.stopGracefully();
+            return process.count() == 0;
+        } catch (IOException e) {
+            throw new ProxyException("HAProxy does not answer: " + e.getMessage(), e);
+        }
+    }
+
+    /** A member whose host does not resolve keeps the address that it has, if any. */
+    private static Optional<String> resolve(MemberItem member) {
+        try {
+            return Optional.of(address(member.getHost(), member.getPort()));
+        } catch (UnknownHostException e) {
+            LOG.debug("{} has no address", member.getHost(), e);
+            return Optional.empty();
+        }
     }
 
     /** In one form: HAProxy shortens addresses that Java writes out. */
@@ -102,147 +113,78 @@ final class Front implements AutoCloseable {
         return (address instanceof Inet6Address ? "[" + text + "]" : text) + ":" + port;
     }
 
-    private void write(BalancerItem balancer, Map<String, String> addresses) throws IOException {
-        SecretFile.ownDirectory(directory);
-        Path certificates = directory.resolve(CERTIFICATES);
-        show(balancer, certificates);
-        String text = Configuration.text(balancer, addresses, api.socket(), certificates);
-        SecretFile.write(directory.resolve("haproxy.cfg"), text.getBytes(StandardCharsets.UTF_8));
-        written = addresses;
-    }
-
-    /** All that is there is shown. */
-    private static void show(BalancerItem balancer, Path certificates) throws IOException {
-        SecretFile.ownDirectory(certificates);
-        Set<String> kept = new HashSet<>();
-        for (CertificateItem each : balancer.getCertificatesList()) {
-            String name = each.getId() + ".pem";
-            String both = each.getChain().strip() + "\n" + each.getKey().strip() + "\n";
-            SecretFile.write(certificates.resolve(name), both.getBytes(StandardCharsets.UTF_8));
-            kept.add(name);
+    private void settle(BalancerItem balancer) throws IOException {
+        Map<String, RuntimeApi.Server> unlisted = new LinkedHashMap<>(api.servers());
+        // The masters may have heard from another load balancer that a successor is healthy.
+        boolean hasSuccessor =
+                balancer.getMembersList().stream()
+                        .filter(member -> !member.getLeaving())
+                        .map(member -> unlisted.get(member.getInstance()))
+                        .anyMatch(server -> server != null && server.isUp());
+        for (MemberItem member : balancer.getMembersList()) {
+            int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
+            settle(member, weight, unlisted.remove(member.getInstance()));
         }
-        String[] there = certificates.toFile().list();
-        for (String name : there == null ? new String[0] : there) {
-            if (!kept.contains(name)) {
-                SecretFile.delete(certificates.resolve(name));
+        if (updated) {
+            for (String instance : unlisted.keySet()) {
+                remove(instance);
             }
         }
     }
 
-    /**
-     * If one serves already, the new one takes its ports over, and the old one ends with its last
-     * connection (management guide, section 4). One that cannot start changes nothing.
-     */
-    private void start() throws IOException, ProxyException {
-        Path log = directory.resolve("log");
-        Optional<ProcessHandle> before = serving();
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                program.toString(),
-                                "-db",
-                                "-f",
-                                directory.resolve("haproxy.cfg").toString()));
-        before.ifPresent(
-                old ->
-                        command.addAll(
-                                List.of(
-                                        "-x",
-                                        api.socket().toString(),
-                                        "-sf",
-                                        String.valueOf(old.pid()))));
-        Process started =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        started.getOutputStream().close();
-        long since = clock.nanos();
-        while (!serving().map(ProcessHandle::pid).equals(Optional.of(started.pid()))) {
-            if (!started.isAlive() || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
-                started.destroyForcibly();
-                throw new ProxyException("HAProxy does not start. " + lastAlert(log));
-            }
-            Tasks.pause(LOOK);
-        }
-        process = started;
-    }
-
-    /**
-     * The process that answers, also one of an agent that was killed. It opens its socket before it
-     * finds that the port is taken.
-     */
-    private Optional<ProcessHandle> serving() {
-        try {
-            return Files.exists(api.socket()) ? api.process() : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** The one of an agent that was killed still has the port. */
-    private void endLeftOver() throws IOException {
-        if (!Files.exists(api.socket())) {
-            return;
-        }
-        try {
-            Optional<ProcessHandle> old = api.process();
-            old.ifPresent(ProcessHandle::destroy);
-            long since = clock.nanos();
-            while (old.filter(ProcessHandle::isAlive).isPresent()
-                    && clock.since(since).compareTo(STARTED_WITHIN) < 0) {
-                Tasks.pause(LOOK);
-            }
-        } catch (ConnectException e) {
-            LOG.debug("nobody is at {} any more", api.socket(), e);
-        }
-        Files.deleteIfExists(api.socket());
-    }
-
-    /** Such as a port that is taken. */
-    private static String lastAlert(Path log) throws IOException {
-        return Files.readAllLines(log).stream()
-                .filter(line -> line.contains("[ALERT]"))
-                .findFirst()
-                .map(line -> line.replaceFirst("^\\[ALERT]\\s*\\([0-9]+\\)\\s*:\\s*", ""))
-                .orElse("");
-    }
-
-    private List<MemberStatus> settle(BalancerItem balancer, Map<String, String> addresses)
+    private void settle(MemberItem member, int weight, RuntimeApi.@Nullable Server server)
             throws IOException {
+        Optional<String> address = resolve(member);
+        if (server == null) {
+            if (address.isPresent()) {
+                add(member.getInstance(), address.get(), weight);
+            }
+        } else if (server.status().startsWith("MAINT")
+                || !address.orElse(server.address()).equals(server.address())) {
+            // The next pass adds it again.
+            remove(server.name());
+        } else if (server.weight() != weight) {
+            tell("set weight %s " + weight, server.name());
+        }
+    }
+
+    private List<MemberStatus> statuses(BalancerItem balancer) throws IOException {
         Map<String, RuntimeApi.Server> present = api.servers();
         traffic.count(present.values());
-        for (RuntimeApi.Server server : present.values()) {
-            if (!server.address().equals(addresses.get(server.name()))) {
-                remove(server.name());
-            }
-        }
+        // A process from before a reload may have requests that the statistics do not show.
+        boolean mayBeIdle =
+                present.values().stream().anyMatch(RuntimeApi.Server::isIdle)
+                        && process.count() == 1;
         List<MemberStatus> statuses = new ArrayList<>();
         for (MemberItem member : balancer.getMembersList()) {
-            String address = addresses.get(member.getInstance());
-            Optional<RuntimeApi.Server> server =
-                    Optional.ofNullable(present.get(member.getInstance()))
-                            .filter(s -> s.address().equals(address));
-            if (server.isEmpty() && address != null) {
-                add(member.getInstance(), address);
-            } else if (server.filter(s -> s.drains() != member.getLeaving()).isPresent()) {
-                String state = member.getLeaving() ? "drain" : "ready";
-                tell("set server %s state " + state, member.getInstance());
-            }
+            RuntimeApi.Server server = present.get(member.getInstance());
             statuses.add(
                     MemberStatus.newBuilder()
                             .setInstance(member.getInstance())
-                            .setUp(server.filter(RuntimeApi.Server::isUp).isPresent())
-                            .setIdle(server.filter(RuntimeApi.Server::isIdle).isPresent())
+                            .setUp(server != null && server.isUp())
+                            .setIdle(server != null && server.isIdle() && mayBeIdle)
                             .build());
         }
         return statuses;
     }
 
-    private void add(String instance, String address) throws IOException {
-        tell("add server %s " + address + " " + Configuration.CHECK, instance);
-        tell("enable health %s", instance);
-        tell("enable server %s", instance);
+    /**
+     * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked
+     * down. The commands are one line, so that an agent that is killed sends all or none.
+     */
+    private void add(String instance, String address, int weight) throws IOException {
+        String server = Configuration.BACKEND + "/" + instance;
+        String answer =
+                api.ask(
+                        String.join(
+                                ";",
+                                "add server %s %s weight 0 %s"
+                                        .formatted(server, address, Configuration.CHECK),
+                                "enable health " + server,
+                                "enable server " + server,
+                                "set server " + server + " health down",
+                                "set weight " + server + " " + weight));
+        LOG.debug("add {}: {}", instance, answer);
     }
 
     /** One that still has connections was given time enough by the masters. */
@@ -257,40 +199,13 @@ final class Front implements AutoCloseable {
         LOG.debug("{} {}: {}", command, instance, answer);
     }
 
-    private void end() {
-        Process running = process;
-        process = null;
-        if (running == null) {
-            return;
-        }
-        running.destroy();
-        try {
-            if (!running.waitFor(ENDED_SECONDS, TimeUnit.SECONDS)) {
-                running.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            running.destroyForcibly();
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Ends it, also if an agent that was killed had started it. */
     @Override
     public void close() {
-        end();
         try {
-            endLeftOver();
+            process.remove();
         } catch (IOException e) {
-            LOG.warn("what served at {} may go on: {}", api.socket(), e.toString());
+            LOG.warn("could not remove the HAProxy at {}: {}", api.socket(), e.toString());
         }
-        try {
-            show(BalancerItem.getDefaultInstance(), directory.resolve(CERTIFICATES));
-        } catch (IOException e) {
-            LOG.warn("keys in {} may stay", directory, e);
-        }
-        for (String file : List.of("haproxy.cfg", "log", "socket", CERTIFICATES)) {
-            SecretFile.delete(directory.resolve(file));
-        }
-        SecretFile.delete(directory);
     }
 }

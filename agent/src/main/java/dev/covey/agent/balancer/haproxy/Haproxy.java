@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Has HAProxy carry out load balancers. */
-public final class Haproxy implements Proxy, AutoCloseable {
+/** Has HAProxy carry out load balancers. Its processes outlive this object and the agent. */
+public final class Haproxy implements Proxy {
 
     private final Path directory;
     private final Optional<Path> program;
@@ -51,6 +51,15 @@ public final class Haproxy implements Proxy, AutoCloseable {
 
     @Override
     public List<MemberStatus> serve(BalancerItem balancer) throws ProxyException {
+        return front(balancer.getId()).serve(balancer);
+    }
+
+    @Override
+    public boolean drain(String balancer) throws ProxyException {
+        return front(balancer).drain();
+    }
+
+    private Front front(String balancer) throws ProxyException {
         Path haproxy =
                 program.orElseThrow(
                         () ->
@@ -58,8 +67,7 @@ public final class Haproxy implements Proxy, AutoCloseable {
                                         "This worker has no HAProxy. Install the package"
                                                 + " haproxy."));
         return fronts.computeIfAbsent(
-                        balancer.getId(), id -> new Front(haproxy, directory.resolve(id), clock))
-                .serve(balancer);
+                balancer, id -> new Front(haproxy, directory.resolve(id), clock));
     }
 
     @Override
@@ -82,11 +90,5 @@ public final class Haproxy implements Proxy, AutoCloseable {
     private List<String> known() {
         String[] names = directory.toFile().list();
         return names == null ? List.of() : List.of(names);
-    }
-
-    /** Ends all of them. */
-    @Override
-    public void close() {
-        keepOnly(Set.of());
     }
 }

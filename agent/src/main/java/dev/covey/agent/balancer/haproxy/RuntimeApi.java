@@ -1,12 +1,16 @@
 package dev.covey.agent.balancer.haproxy;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,47 +23,53 @@ import java.util.Optional;
 record RuntimeApi(Path socket) {
 
     private static final int MOST = 1 << 20;
+    private static final long TIMEOUT_MILLIS = 10_000;
 
     /**
      * A server of the backend.
      *
      * @param status such as {@code UP}, {@code DOWN 1/2}, {@code DRAIN} or {@code MAINT}
-     * @param checked whether it has been looked at: until then it counts as up there
+     * @param weight 0 if it gets no new requests
      * @param connections that it has now
      * @param requests that it has had in all; without HTTP, connections
      */
     record Server(
             String name,
             String status,
-            boolean checked,
+            int weight,
             String address,
             int connections,
             long requests) {
         boolean drains() {
-            return status.startsWith("DRAIN");
+            return weight == 0;
         }
 
         boolean isIdle() {
-            return drains() && connections == 0;
+            return isUp() && drains() && connections == 0;
         }
 
         boolean isUp() {
-            return checked && (status.startsWith("UP") || drains());
+            return status.startsWith("UP") || status.startsWith("DRAIN");
         }
     }
 
     /** What it answers; a refusal is text, too. */
     String ask(String command) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+                Selector selector = Selector.open()) {
+            channel.configureBlocking(false);
             channel.connect(UnixDomainSocketAddress.of(socket));
             ByteBuffer question =
                     ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.US_ASCII));
             while (question.hasRemaining()) {
                 channel.write(question);
             }
+            channel.register(selector, SelectionKey.OP_READ);
             ByteBuffer answer = ByteBuffer.allocate(MOST);
             while (answer.hasRemaining() && channel.read(answer) >= 0) {
-                // until it closes the connection
+                if (selector.select(_ -> {}, TIMEOUT_MILLIS) == 0) {
+                    throw new IOException("timed out");
+                }
             }
             return new String(answer.array(), 0, answer.position(), StandardCharsets.UTF_8).strip();
         }
@@ -67,12 +77,29 @@ record RuntimeApi(Path socket) {
 
     /** The process that answers. */
     Optional<ProcessHandle> process() throws IOException {
-        return ask("show info")
-                .lines()
-                .filter(line -> line.matches("Pid: [0-9]{1,9}"))
-                .findFirst()
-                .flatMap(
-                        line -> ProcessHandle.of(Long.parseLong(line.substring("Pid: ".length()))));
+        return info("Pid")
+                .filter(pid -> pid.matches("[0-9]{1,9}"))
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)));
+    }
+
+    /** A field of {@code show info}; empty if no process listens. */
+    Optional<String> info(String field) throws IOException {
+        // HAProxy owns the directory: a link there must not lead the agent to another socket.
+        if (!Files.exists(socket) || Files.isSymbolicLink(socket)) {
+            return Optional.empty();
+        }
+        String prefix = field + ": ";
+        try {
+            return Optional.of(
+                    ask("show info")
+                            .lines()
+                            .filter(line -> line.startsWith(prefix))
+                            .findFirst()
+                            .orElseThrow(() -> new IOException("its answer has no " + field))
+                            .substring(prefix.length()));
+        } catch (ConnectException e) {
+            return Optional.empty();
+        }
     }
 
     private static String address(String said) throws UnknownHostException {
@@ -97,7 +124,7 @@ record RuntimeApi(Path socket) {
                         new Server(
                                 name,
                                 cells.get(names.indexOf("status")),
-                                !cells.get(names.indexOf("check_status")).contains("INI"),
+                                Integer.parseInt("0" + cells.get(names.indexOf("weight"))),
                                 address(cells.get(names.indexOf("addr"))),
                                 Integer.parseInt("0" + cells.get(names.indexOf("scur"))),
                                 Long.parseLong("0" + cells.get(names.indexOf("stot")))));

@@ -66,7 +66,7 @@ final class HaproxyTest {
     @AfterEach
     void end() {
         slow.countDown();
-        haproxy.close();
+        haproxy.keepOnly(Set.of());
         client.close();
         servers.forEach(server -> server.stop(0));
         threads.close();
@@ -229,6 +229,7 @@ final class HaproxyTest {
                             .setHost(Island.ADDRESS)
                             .setPort(Island.PORT);
             BalancerItem both = balancer(member("one"), gone).toBuilder().setHealthPath("").build();
+            until(both, "one", MemberStatus.newBuilder().setUp(true));
             until(both, "gone", MemberStatus.newBuilder().setUp(true).setIdle(false));
             List<Future<String>> asked = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
@@ -240,6 +241,32 @@ final class HaproxyTest {
             for (Future<String> each : asked) {
                 assertThat(each.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
             }
+        }
+    }
+
+    @Test
+    void requestsAfterAPowerFailureAreAnsweredByAnotherMember() throws Exception {
+        String keepAlive =
+                "sh -c 'while read l; do [ ${#l} -gt 1 ] || printf \"HTTP/1.1 200 OK\\r"
+                        + "\\n"
+                        + "Content-Length: 3\\r"
+                        + "\\n"
+                        + "\\r"
+                        + "\\n"
+                        + "far\"; done'";
+        try (Island island = new Island(keepAlive)) {
+            MemberItem.Builder far =
+                    MemberItem.newBuilder()
+                            .setInstance("far")
+                            .setHost(Island.ADDRESS)
+                            .setPort(Island.PORT);
+            BalancerItem both = balancer(member("one"), far);
+            await().atMost(BOUND)
+                    .until(() -> haproxy.serve(both).stream().allMatch(MemberStatus::getUp));
+            assertThat(answers()).containsExactly("far", "one");
+            island.losePower();
+            assertThat(threads.submit(this::answers).get(BOUND.toSeconds(), TimeUnit.SECONDS))
+                    .containsExactly("one");
         }
     }
 
@@ -283,20 +310,7 @@ final class HaproxyTest {
         try (ServerSocket free = new ServerSocket(port)) {
             assertThat(free.isBound()).isTrue();
         } finally {
-            killed.close();
-        }
-    }
-
-    @Test
-    void oneThatAKilledAgentLeftIsReplaced(@TempDir Path directory) throws Exception {
-        MemberItem.Builder one = member("one");
-        Haproxy killed = new Haproxy(directory, System.getenv(), Clock.system());
-        assertThat(killed.serve(balancer(one))).hasSize(1);
-        try (Haproxy next = new Haproxy(directory, System.getenv(), Clock.system())) {
-            assertThat(next.serve(balancer(one))).hasSize(1);
-            assertThat(get("/")).isEqualTo("one");
-        } finally {
-            killed.close();
+            killed.keepOnly(Set.of());
         }
     }
 }

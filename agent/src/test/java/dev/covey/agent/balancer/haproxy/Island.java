@@ -17,6 +17,11 @@ final class Island implements AutoCloseable {
     private final Process server;
 
     Island() throws IOException {
+        this("sleep 60");
+    }
+
+    /** One that runs a command for each connection. */
+    Island(String command) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         assumeTrue(
                 run("ip netns add %1$s && busybox true".formatted(name)) == 0,
@@ -32,8 +37,8 @@ final class Island implements AutoCloseable {
                                 .formatted(name, ADDRESS));
         server =
                 start(
-                        "exec ip netns exec %s busybox nc -ll -p %d -e sleep 60"
-                                .formatted(name, PORT));
+                        "exec ip netns exec %s busybox nc -ll -p %d -e %s"
+                                .formatted(name, PORT, command));
         if (made != 0) {
             close();
             throw new IOException("no network could be made");
@@ -43,6 +48,11 @@ final class Island implements AutoCloseable {
     /** Its network is gone, and says so to nobody. */
     void vanish() throws IOException {
         run("ip link set %s down".formatted(name));
+    }
+
+    /** Packets to it are dropped without an error, as after a power failure. */
+    void losePower() throws IOException {
+        run("ip -n %s addr flush dev far".formatted(name));
     }
 
     @Override
