@@ -72,6 +72,7 @@ final class SoakCluster {
                 "cluster create web --image blue --flavor small --min 3 --max 3 --port 8000"
                     + " --instance-port 80 --health-path /version --drain 10 -- httpd -f -p 80 -h"
                     + " /www");
+        covey("cluster update web --min-ready 2 --max-client-connections 100");
         // The latency test of sing-box would add bytes that the web server never sees.
         startApp("sing-box", "COVEY_SING_BOX", "one", "s/urltest/selector/", 2080);
         startApp("xray", "COVEY_XRAY", "two", "s/^\\[//; s/]$//", 10808);
@@ -145,7 +146,10 @@ final class SoakCluster {
                 .orElseThrow();
     }
 
-    List<String> offeredBalancers() {
+    /** Includes instances that only finish their requests. */
+JsonNode instances() { return Machines.asked(master, "instances").path("items"); }
+
+List<String> offeredBalancers() {
         return web().path("balancers")
                 .valueStream()
                 .filter(each -> each.path("serves").asBoolean())

@@ -132,7 +132,7 @@ final class SoakTest {
             until(
                     "it is drained",
                     () ->
-                            !cluster.web().path("balancers").toString().contains(worker.address())
+                            worker.exitOf(Duration.ofSeconds(20), "pgrep -x haproxy") == 1
                                     && !hasInstance(worker));
             cluster.covey("node resume " + worker.name());
             until("its balancer is back", () -> cluster.offeredBalancers().equals(before));
@@ -163,14 +163,11 @@ final class SoakTest {
         }
 
         private boolean hasSize(int size) {
-            JsonNode web = cluster.web();
-            return web.path("answering").asInt() == size && web.path("instances").size() == size;
+            return cluster.web().path("answering").asInt() == size && cluster.instances().size() == size;
         }
 
         private boolean hasInstance(Host worker) {
-            return cluster.web()
-                    .path("instances")
-                    .findValuesAsString("nodeName")
+            return cluster.instances().findValuesAsString("nodeName")
                     .contains(worker.name());
         }
 
