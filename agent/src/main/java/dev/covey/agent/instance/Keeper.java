@@ -67,6 +67,9 @@ public final class Keeper implements Loop.Step {
 
     private final Set<String> awaited = new HashSet<>();
 
+    /** Instances known never to have run here. They have no data, so masters may move them. */
+    private final Set<String> neverStarted = new HashSet<>();
+
     /** Images that were kept last; nobody knows what an agent before this one left. */
     private Optional<Set<String>> kept = Optional.empty();
 
@@ -174,10 +177,13 @@ public final class Keeper implements Loop.Step {
     }
 
     private ItemStatus keep(InstanceItem one, Map<String, Engine.Container> containers, long now) {
+        Optional.ofNullable(containers.get(one.getId()))
+                .filter(Engine.Container::running)
+                .ifPresent(_ -> neverStarted.remove(one.getId()));
         Trouble before = troubles.get(one.getId());
         var anew = restarts.take(one.getId());
         if (before != null && now - before.retryAt() < 0 && anew.isEmpty()) {
-            return status(one, "failed", before.why());
+            return failed(one, before.why());
         }
         try {
             var container = Optional.ofNullable(containers.get(one.getId()));
@@ -195,8 +201,12 @@ public final class Keeper implements Loop.Step {
             LOG.warn("instance {} does not run: {}", one.getName(), why);
             Trouble first = new Trouble(why, FIRST_PAUSE, now + FIRST_PAUSE.toNanos());
             troubles.put(one.getId(), before == null ? first : before.again(why, now));
-            return status(one, "failed", why);
+            return failed(one, why);
         }
+    }
+
+    private ItemStatus failed(InstanceItem one, String why) {
+        return status(one, neverStarted.contains(one.getId()) ? "unstartable" : "failed", why);
     }
 
     /** Ends what is to be started anew. */
@@ -221,6 +231,7 @@ public final class Keeper implements Loop.Step {
             throw new EngineException(one.getTrouble());
         }
         if (container.isEmpty()) {
+            neverStarted.add(one.getId());
             if (!engine.hasImage(one.getImage())) {
                 Optional<Path> content = images.get(one.getImage(), one.getImageLength());
                 if (content.isEmpty()) {
@@ -257,6 +268,7 @@ public final class Keeper implements Loop.Step {
             engine.start(one.getId());
         }
         started.add(one.getId());
+        neverStarted.remove(one.getId());
         return "active";
     }
 
@@ -340,6 +352,7 @@ public final class Keeper implements Loop.Step {
         images.keepOnly(awaited);
         troubles.keySet().retainAll(wanted.keySet());
         started.retainAll(wanted.keySet());
+        neverStarted.retainAll(wanted.keySet());
     }
 
     private static ItemStatus status(InstanceItem one, String state, String why) {

@@ -37,6 +37,7 @@ final class KeeperTest {
         final Set<String> images = new HashSet<>();
         boolean delivered;
         String trouble = "";
+        boolean portTaken;
         int stops;
         long written;
 
@@ -78,7 +79,10 @@ final class KeeperTest {
         }
 
         @Override
-        public void start(String instance) {
+        public void start(String instance) throws EngineException {
+            if (portTaken) {
+                throw new EngineException("Address already in use.");
+            }
             containers.put(instance, new Container("c", true, 0));
         }
 
@@ -307,6 +311,21 @@ final class KeeperTest {
         }
         assertThat(engine.runs()).isTrue();
         assertThat(report.whole().getItems(0).getWhy()).isEqualTo("No key.");
+    }
+
+    @Test
+    void onlyAnInstanceThatNeverRanIsUnstartable() {
+        engine.delivered = true;
+        engine.portTaken = true;
+        want(item(true));
+        assertThat(step()).isEqualTo("unstartable");
+        assertThat(step()).isEqualTo("unstartable");
+        engine.portTaken = false;
+        assertThat(step(Duration.ofMinutes(1))).isEqualTo("active");
+        engine.portTaken = true;
+        engine.stop("a");
+        assertThat(step(Duration.ofMinutes(1))).isEqualTo("failed");
+        assertThat(step(Duration.ofMinutes(1))).as("it has data now").isEqualTo("failed");
     }
 
     @Test
