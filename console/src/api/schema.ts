@@ -94,9 +94,11 @@ export interface Elastic {
   rollout: {
     mode: "lazy" | "rolling";
     maxSurge: number;
+    maxUnavailable: number;
     minReady: number;
     canary: number;
   };
+  rebalance: boolean;
   size: number;
   answering: number;
   decisions: {

@@ -91,10 +91,18 @@ public record ElasticSpec(
         return !isAbroad() && vpn.isEmpty();
     }
 
-    /** The same, to be tried as if it were new. */
-    public ElasticSpec again() {
+    /** Returns a copy with another version number. */
+    public ElasticSpec withVersion(int number) {
+        return new ElasticSpec(member, number, scale, entrance, rollout, dnsName, bastion, vpn);
+    }
+
+    /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
+    public ElasticSpec rolledBack(int number, InstanceSpec earlier) {
+        Setting setting = earlier.setting();
+        Optional<Bastion> kept =
+                bastion.filter(_ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
         return new ElasticSpec(
-                member, version + 1, scale, entrance, rollout, dnsName, bastion, vpn);
+                earlier, number, scale, entrance, rollout.whole(), dnsName, kept, vpn);
     }
 
     /**
@@ -161,8 +169,21 @@ public record ElasticSpec(
      * @param surge how many there may be beside those wanted meanwhile
      * @param readySeconds how long a new one must have answered before an old one goes
      * @param canary how many are new at first, while the others wait to be replaced; 0 for all
+     * @param unavailable how many fewer than wanted may serve during a rolling update
+     * @param rebalance whether healthy instances are replaced to restore an even spread
      */
-    public record Rollout(Mode mode, int surge, int readySeconds, int canary) {
+    public record Rollout(
+            Mode mode,
+            int surge,
+            int readySeconds,
+            int canary,
+            Integer unavailable,
+            Boolean rebalance) {
+
+        /** Creates settings that keep full capacity and rebalance. */
+        public Rollout(Mode mode, int surge, int readySeconds, int canary) {
+            this(mode, surge, readySeconds, canary, 0, true);
+        }
 
         /** When existing instances are replaced. */
         public enum Mode {
@@ -174,14 +195,23 @@ public record ElasticSpec(
 
         /** The same for all at once. */
         public Rollout whole() {
-            return new Rollout(mode, surge, readySeconds, 0);
+            return new Rollout(mode, surge, readySeconds, 0, unavailable, rebalance);
         }
 
         /** Nothing is replaced that runs. */
         public static final Rollout LAZY = new Rollout(Mode.LAZY, 1, 10, 0);
 
         public Rollout {
-            Check.range("rollout.maxSurge", surge, 1, Scale.MOST_MEMBERS);
+            // Rows of earlier releases lack these two fields.
+            unavailable = unavailable == null ? Integer.valueOf(0) : unavailable;
+            rebalance = rebalance == null || rebalance;
+            Check.range("rollout.maxSurge", surge, 0, Scale.MOST_MEMBERS);
+            Check.range("rollout.maxUnavailable", unavailable, 0, Scale.MOST_MEMBERS);
+            Check.that(
+                    surge > 0 || unavailable > 0,
+                    "rollout.maxUnavailable",
+                    "at least 1 when maxSurge is 0",
+                    unavailable);
             Check.range("rollout.minReady", readySeconds, 0, 3600);
             Check.range("rollout.canary", canary, 0, Scale.MOST_MEMBERS);
             Check.that(

@@ -163,6 +163,18 @@ final class ElasticOptions {
     @Nullable Integer surge;
 
     @Option(
+            names = "--max-unavailable",
+            paramLabel = "N",
+            description = "How many may be missing during an update (0); needed with --surge 0.")
+    @Nullable Integer maxUnavailable;
+
+    @Option(
+            names = "--rebalance",
+            negatable = true,
+            description = "Move instances to keep them spread over zones and workers (on).")
+    @Nullable Boolean rebalance;
+
+    @Option(
             names = "--min-ready",
             paramLabel = "SECONDS",
             description = "How long a new one must have answered before an old one goes (10).")
@@ -199,6 +211,7 @@ final class ElasticOptions {
                         "vpnRoute", vpnRoute,
                         "masquerade", masquerade,
                         "zone", zone,
+                        "rebalance", rebalance,
                         "environment", environment));
         body.setAll(given.body());
         return body;
@@ -211,6 +224,10 @@ final class ElasticOptions {
     /** How instances are replaced; nothing if nothing was said. */
     ObjectNode rollout(@Nullable String mode, @Nullable Integer canary) {
         return Api.body(
-                "mode", mode, "maxSurge", surge, "minReady", readySeconds, "canary", canary);
+                "mode", mode,
+                "maxSurge", surge,
+                "maxUnavailable", maxUnavailable,
+                "minReady", readySeconds,
+                "canary", canary);
     }
 }

@@ -63,13 +63,14 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
         long since = clock.nanos();
         while (clock.since(since).compareTo(PATIENCE) < 0) {
             context.step();
-            Resource<ClusterSpec, ClusterStatus> cluster =
-                    context.resources().need(Type.CLUSTER, id);
-            Optional<ElasticState> state = ElasticState.of(context.resources().view(), id);
+            // One view: a roll-back changes the specification and the state together.
+            Resources now = context.resources();
+            Resource<ClusterSpec, ClusterStatus> cluster = now.need(Type.CLUSTER, id);
+            Optional<ElasticState> state = ElasticState.of(now.view(), id);
             ElasticSpec spec = cluster.spec().elastic().orElseThrow();
             Optional<String> end = state.flatMap(s -> end(spec, version, s));
             if (end.isEmpty()) {
-                end = state.flatMap(s -> tried(context.resources(), id, spec, s));
+                end = state.flatMap(s -> tried(now, id, spec, s));
             }
             if (end.isPresent()) {
                 return end.get();
@@ -89,14 +90,15 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
     }
 
     private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {
-        if (spec.version() != version) {
-            return Optional.of("Something else was asked for meanwhile.");
-        }
         if (state.refused() == version) {
             throw failed(
                     "rollout_given_up",
-                    "The new instances did not answer: the cluster goes on with what it had before."
-                            + " See 'covey instance logs'.");
+                    state.refusal()
+                            .map(ElasticState.Refusal::message)
+                            .orElse("The new instances did not answer."));
+        }
+        if (spec.version() != version) {
+            return Optional.of("Something else was asked for meanwhile.");
         }
         if (state.proven().filter(p -> p.number() == version).isPresent()) {
             return Optional.of("%d instances answer".formatted(state.answering()));

@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param seen how each instance was at the last look, by id
  * @param status for people
  * @param answering how many instances answer
+ * @param refusal why the version {@code refused} was rolled back
+ * @param spread the state of rebalancing
  */
 public record ElasticState(
         int size,
@@ -35,7 +37,9 @@ public record ElasticState(
         Map<String, Instant> leaving,
         Map<String, Seen> seen,
         ClusterStatus status,
-        int answering) {
+        int answering,
+        Optional<Refusal> refusal,
+        SpreadState spread) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/elastic/";
@@ -44,6 +48,9 @@ public record ElasticState(
 
     /** Why the number of instances changed. */
     public record Decision(Instant at, int from, int to, String why) {}
+
+    /** When an update was rolled back, and a message that names its image and the cause. */
+    public record Refusal(Instant at, String message) {}
 
     /** What instances are made of, and which version of that it is. */
     public record Version(int number, InstanceSpec member) {}
@@ -70,6 +77,8 @@ public record ElasticState(
         decisions = List.copyOf(decisions);
         leaving = Map.copyOf(leaving);
         seen = Map.copyOf(seen);
+        // Rows of earlier releases lack this field.
+        spread = spread == null ? SpreadState.NONE : spread;
     }
 
     /** Before the first look. */
@@ -84,7 +93,9 @@ public record ElasticState(
                 Map.of(),
                 new ClusterStatus(
                         ClusterStatus.State.PROVISIONING, "It has just been made.", List.of()),
-                0);
+                0,
+                Optional.empty(),
+                SpreadState.NONE);
     }
 
     /** The key of a cluster's row. */
@@ -115,7 +126,33 @@ public record ElasticState(
         all.add(decision);
         List<Decision> kept = all.subList(Math.max(0, all.size() - MOST_DECISIONS), all.size());
         return new ElasticState(
-                decision.to(), kept, last, proven, refused, leaving, seen, status, answering);
+                decision.to(),
+                kept,
+                last,
+                proven,
+                refused,
+                leaving,
+                seen,
+                status,
+                answering,
+                refusal,
+                spread);
+    }
+
+    /** Returns a copy that records the roll-back of a version. */
+    public ElasticState rolledBack(int version, Refusal why) {
+        return new ElasticState(
+                size,
+                decisions,
+                last,
+                proven,
+                version,
+                leaving,
+                seen,
+                status,
+                answering,
+                Optional.of(why),
+                spread);
     }
 
     /** When the number last changed in a direction; the start of time if it never did. */

@@ -9,12 +9,17 @@ import java.util.Optional;
 /**
  * What a worker last reported of an instance, in the row {@code o/instance/ID}.
  *
- * @param state active, preparing, stopped or failed
+ * @param state active, preparing, stopped, failed or unstartable
  * @param why one sentence if it does not run
  */
 public record ObservedInstance(String node, String state, String why) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/instance/";
+
+    /** Whether it failed without ever running on this worker, so that it has no data there. */
+    public boolean neverStarted() {
+        return state.equals("unstartable");
+    }
 
     /** The key of an instance's row. */
     public static String row(String instance) {

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +28,31 @@ public final class Scheduler {
      * empty if none can.
      */
     public Optional<Host> place(Need need) {
-        Optional<Host> home = home(need);
-        Optional<Host> chosen = preferred(need, home).or(() -> emptiest(need, home));
+        Optional<Host> chosen = choose(need, _ -> 0);
         chosen.ifPresent(host -> host.take(need));
         return chosen;
     }
 
-    private Optional<Host> emptiest(Need need, Optional<Host> home) {
+    /**
+     * Chooses a worker without reserving anything.
+     *
+     * @param rank of a worker id; the lowest wins, and spare room only breaks ties
+     */
+    public Optional<Host> choose(Need need, ToLongFunction<String> rank) {
+        Optional<Host> home = home(need);
+        return preferred(need, home).or(() -> emptiest(need, home, rank));
+    }
+
+    private Optional<Host> emptiest(Need need, Optional<Host> home, ToLongFunction<String> rank) {
+        long lowest = Long.MAX_VALUE;
         Host best = null;
         double least = Double.MAX_VALUE;
         for (Host host : hosts) {
-            if (host.load() < least && obstacle(host, need, home) == null) {
+            long own = rank.applyAsLong(host.id());
+            boolean better = own < lowest || (own == lowest && host.load() < least);
+            if (better && obstacle(host, need, home) == null) {
                 best = host;
+                lowest = own;
                 least = host.load();
             }
         }

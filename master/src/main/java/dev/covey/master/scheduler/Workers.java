@@ -47,6 +47,12 @@ public final class Workers {
         return new Scheduler(hosts.values());
     }
 
+    /** Whether a worker is ready and accepts instances, room permitting. */
+    public boolean isOpen(String worker) {
+        Host host = hosts.get(worker);
+        return host != null && host.closed().isEmpty();
+    }
+
     /** What an instance needs. */
     public Need need(InstanceSpec instance) {
         return Need.of(instance, resources.need(Type.FLAVOR, instance.flavor()).spec());

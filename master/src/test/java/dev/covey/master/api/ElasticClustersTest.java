@@ -7,8 +7,8 @@ import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Seed;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,17 +104,33 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void whatWasGivenUpIsTriedAgainWhenItIsAskedForAgain() {
+    void aVersionNumberIsNotReusedAfterARollback() {
         String shop = made();
         String id = shop().path("id").asString("");
-        ElasticState first = ElasticState.first(2);
-        ElasticState givenUp =
-                new ElasticState(
-                        2, List.of(), 2, first.proven(), 1, Map.of(), Map.of(), first.status(), 2);
-        new Seed(rig.store).commit(new Draft(rig.store.view()).put(givenUp.put(id)));
-        assertThat(root.patch(shop, "{\"maxSize\": 5}").status()).isEqualTo(200);
-        assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(202);
+        ElasticState state =
+                ElasticState.first(2)
+                        .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
+        new Seed(rig.store).commit(new Draft(rig.store.view()).put(state.put(id)));
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
+        assertThat(
+                        root.patch(shop, "{\"image\": \"two\"}")
+                                .json()
+                                .at("/parameters/version")
+                                .asString(""))
+                .isEqualTo("3");
+    }
+
+    @Test
+    void noSurgeNeedsUnavailableInstances() {
+        String shop = made();
+        assertThat(shop().at("/elastic/rebalance").asBoolean(false)).isTrue();
+        root.patch(shop, "{\"rebalance\": false, \"rollout\": {\"mode\": \"rolling\"}}");
+        assertThat(root.patch(shop, "{\"rollout\": {\"maxSurge\": 0}}").text())
+                .contains("at least 1 when maxSurge is 0");
+        String inPlace = "{\"rollout\": {\"maxSurge\": 0, \"maxUnavailable\": 1}}";
+        assertThat(root.patch(shop, inPlace).status()).isEqualTo(202);
+        assertThat(shop().at("/elastic/rollout/maxUnavailable").asInt(0)).isEqualTo(1);
+        assertThat(shop().at("/elastic/rebalance").asBoolean(true)).isFalse();
     }
 
     @Test

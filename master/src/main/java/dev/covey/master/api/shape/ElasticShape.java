@@ -148,8 +148,10 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.putObject("rollout")
                 .put("mode", Words.of(spec.rollout().mode()))
                 .put("maxSurge", spec.rollout().surge())
+                .put("maxUnavailable", spec.rollout().unavailable())
                 .put("minReady", spec.rollout().readySeconds())
                 .put("canary", spec.rollout().canary());
+        shape.put("rebalance", spec.rollout().rebalance());
     }
 
     private void instance(

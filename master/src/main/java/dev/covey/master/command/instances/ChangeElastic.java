@@ -67,7 +67,13 @@ public record ChangeElastic(
                                         Optional.of(was.member()), old.key().specRow(), seals),
                                 Optional.of(was));
         Check.that(cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
-        ElasticSpec spec = isGivenUp(moment, asked) && repeats() ? asked.again() : asked;
+        Optional<ElasticState> state = ElasticState.of(moment.resources().view(), cluster);
+        // A roll-back lowers the version, and the numbers up to the refused one are used up.
+        int refused = state.map(ElasticState::refused).orElse(0);
+        ElasticSpec spec =
+                asked.version() == was.version()
+                        ? asked
+                        : asked.withVersion(Math.max(asked.version(), refused + 1));
         EntrancePorts.mustBeFree(
                 moment.resources(),
                 cluster,
@@ -77,7 +83,8 @@ public record ChangeElastic(
         boolean replaced =
                 spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
                         && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
-                                || was.rollout().canary() != spec.rollout().canary());
+                                || was.rollout().canary() != spec.rollout().canary()
+                                || changesPace(was, spec, state));
         boolean renewed = replaced || spec.version() != was.version();
         Draft draft =
                 renewed
@@ -104,18 +111,19 @@ public record ChangeElastic(
         return ElasticForm.of(was).merged(fields).scale();
     }
 
-    /** What did not answer may do so now: its cause was perhaps elsewhere. */
-    private boolean isGivenUp(Moment moment, ElasticSpec asked) {
-        return ElasticState.of(moment.resources().view(), cluster)
-                .filter(state -> state.refused() == asked.version())
-                .isPresent();
+    /** Whether an unfinished update gets other limits, so that the caller can follow it again. */
+    private static boolean changesPace(
+            ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
+        boolean finished =
+                state.flatMap(ElasticState::proven)
+                        .filter(proven -> proven.number() == spec.version())
+                        .isPresent();
+        return !finished
+                && (was.rollout().surge() != spec.rollout().surge()
+                        || !was.rollout().unavailable().equals(spec.rollout().unavailable()));
     }
 
     private static String cloud(ElasticSpec spec) {
         return spec.member().setting().cloud();
-    }
-
-    private boolean repeats() {
-        return fields.has("image") || fields.path("rollout").has("mode");
     }
 }

@@ -4,6 +4,7 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
+import dev.covey.master.rows.ElasticState;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
@@ -76,10 +77,20 @@ public record DeleteUnused<S extends Spec>(
                 || elastic.bastion().filter(bastion -> bastion.image().equals(id)).isPresent();
     }
 
+    private boolean isRollbackTarget(Moment moment, String cluster, String id) {
+        return ElasticState.of(moment.resources().view(), cluster)
+                .flatMap(ElasticState::proven)
+                .filter(proven -> part.apply(proven.member()).equals(id))
+                .isPresent();
+    }
+
     /** What they make their instances of next. */
     private Stream<String> clusters(Moment moment, String id) {
         return moment.resources().list(Type.CLUSTER).stream()
-                .filter(c -> c.spec().elastic().filter(e -> has(e, id)).isPresent())
+                .filter(
+                        c ->
+                                c.spec().elastic().filter(e -> has(e, id)).isPresent()
+                                        || isRollbackTarget(moment, c.id(), id))
                 .map(Resource::name);
     }
 }

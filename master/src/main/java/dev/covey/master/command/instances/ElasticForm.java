@@ -74,12 +74,13 @@ record ElasticForm(
         String vpnRoute,
         String masquerade,
         boolean blockTorrents,
-        Replacing rollout) {
+        Replacing rollout,
+        boolean rebalance) {
 
     private static final int UNUSED_PORT = 1;
 
     /** How instances come by something new. */
-    record Replacing(String mode, int maxSurge, int minReady, int canary) {}
+    record Replacing(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
     /** What is not said. */
     static final ElasticForm DEFAULTS =
@@ -117,7 +118,8 @@ record ElasticForm(
                     "",
                     "",
                     false,
-                    new Replacing("lazy", 1, 10, 0));
+                    new Replacing("lazy", 1, 10, 0, 0),
+                    true);
 
     /** One that is there. */
     static ElasticForm of(ElasticSpec spec) {
@@ -160,7 +162,9 @@ record ElasticForm(
                         Words.of(spec.rollout().mode()),
                         spec.rollout().surge(),
                         spec.rollout().readySeconds(),
-                        spec.rollout().canary()));
+                        spec.rollout().canary(),
+                        spec.rollout().unavailable()),
+                spec.rollout().rebalance());
     }
 
     /** The same with some fields changed. How many are new at first is said each time. */
@@ -212,7 +216,9 @@ record ElasticForm(
                         Words.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
                         rollout.maxSurge(),
                         rollout.minReady(),
-                        rollout.canary()),
+                        rollout.canary(),
+                        rollout.maxUnavailable(),
+                        rebalance),
                 dnsName,
                 bastion(resources, member),
                 vpn(resources));

@@ -75,6 +75,8 @@ public final class ElasticController implements Controller {
         return Set.of(
                 Output.creation(Kind.INSTANCE),
                 Output.removal(Kind.INSTANCE),
+                // Only to roll back a failed update.
+                Output.rows(Key.specPrefix(Kind.CLUSTER)),
                 Output.rows(Key.specPrefix(Kind.LOAD_BALANCER)),
                 Output.rows(ElasticState.PREFIX));
     }

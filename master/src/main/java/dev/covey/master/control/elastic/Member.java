@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param version of what it was made of
  * @param made when
  * @param leaving since when it gets no new connections, if it is to go
- * @param displaced whether its worker is to be emptied
+ * @param displaced whether it must be replaced whatever the roll-out mode, as on a drained worker
  * @param kept whether somebody wants it to stay when there are to be fewer
  * @param idle whether no load balancer has a connection to it that it knows of
+ * @param worker id of its worker or cloud; empty while it has none
  */
 record Member(
         String id,
@@ -25,7 +26,12 @@ record Member(
         Optional<Instant> leaving,
         boolean displaced,
         boolean kept,
-        boolean idle) {
+        boolean idle,
+        String worker) {
+
+    Member asDisplaced() {
+        return new Member(id, version, made, seen, leaving, true, kept, idle, worker);
+    }
 
     boolean stays() {
         return leaving.isEmpty();

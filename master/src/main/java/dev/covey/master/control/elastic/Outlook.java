@@ -45,10 +45,15 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
     /**
      * The status.
      *
-     * @param refused the version that was given up; 0 for none
+     * @param warnings shown whatever the state
      * @param fault what keeps others from leading to it
      */
-    ClusterStatus status(int refused, Belongings all, Optional<String> fault) {
+    ClusterStatus status(List<String> warnings, Belongings all, Optional<String> fault) {
+        ClusterStatus status = status(all, fault);
+        return new ClusterStatus(status.state(), status.why(), warnings);
+    }
+
+    private ClusterStatus status(Belongings all, Optional<String> fault) {
         if (answering() < size) {
             String why = fault.or(() -> trouble(all)).orElse("");
             boolean starting =
@@ -57,13 +62,31 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
                     "%d of %d instances answer. %s".formatted(answering(), size, why).strip());
         }
-        if (refused != 0) {
-            return status(
-                    State.DEGRADED,
-                    "The last change was given up: its instances did not answer. Those before go"
-                            + " on.");
+        String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
+        return status(State.ACTIVE, fault.orElse(why.strip()));
+    }
+
+    private static ClusterStatus status(State state, String why) {
+        return new ClusterStatus(state, why, List.of());
+    }
+
+    /** Explains a replacement that no worker can take, unless room is about to be freed. */
+    private Optional<String> noRoom(Belongings all) {
+        if (!members.stream().allMatch(Member::stays)) {
+            return Optional.empty();
         }
-        return status(State.ACTIVE, fault.orElse(isDone() ? "" : progress()));
+        boolean updating = !isDone() && spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
+        String advice =
+                updating && spec.rollout().unavailable() == 0
+                        ? "Add a worker, or replace instances in place with maxSurge 0 and"
+                                + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
+                        : "Add a worker or free some room.";
+        return all.members().stream()
+                .filter(i -> i.spec().running())
+                .flatMap(i -> i.status().stream())
+                .filter(status -> status.node().isEmpty())
+                .findFirst()
+                .map(status -> " A replacement is waiting. %s %s".formatted(status.why(), advice));
     }
 
     private String progress() {
@@ -73,10 +96,6 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
                         renewed(),
                         size,
                         canary > 0 && renewed() >= canary ? "; the others wait" : "");
-    }
-
-    private static ClusterStatus status(State state, String why) {
-        return new ClusterStatus(state, why, List.of());
     }
 
     /** What the first instance in trouble says. */

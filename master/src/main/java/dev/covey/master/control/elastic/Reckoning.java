@@ -5,6 +5,7 @@ import dev.covey.master.control.elastic.ElasticController.Belongings;
 import dev.covey.master.network.Addresses;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.ElasticState.Version;
+import dev.covey.master.rows.SpreadState;
 import dev.covey.master.scaling.Autoscaler;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,24 +75,23 @@ final class Reckoning {
 
     /** Judges it; makes or deletes at most so many instances at once. */
     Plan plan(int most) {
-        Optional<Row> row = now.view().get(ElasticState.row(cluster.id()));
+
         ElasticState before =
                 ElasticState.of(now.view(), cluster.id())
                         .orElseGet(() -> ElasticState.first(spec.scale().least()));
         Sighting sighting = new Sighting(cluster.id(), now, all, before, situation.time());
         List<Member> members = sighting.members();
+        if (hasFailed(before, members)) {
+            return rollBack(before);
+        }
         ElasticState sized = before.sized(size(before, members));
-        int refused = refused(before, members);
-        Version wanted = wanted(before, refused);
-        Roster.Steps steps =
-                new Roster(
-                                sized.size(),
-                                wanted.number(),
-                                refused == 0 ? spec.rollout() : spec.rollout().whole(),
-                                Duration.ofSeconds(spec.entrance().drainSeconds()),
-                                patience(),
-                                situation.time())
-                        .next(members);
+        int refused = before.refused() > spec.version() ? before.refused() : 0;
+        Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
+        Version wanted = new Version(spec.version(), spec.member());
+        SpreadRebalancer.Result spread =
+                new SpreadRebalancer(now, spec, members, patience(), situation.time())
+                        .next(before.spread(), sized.size());
+        Roster.Steps steps = steps(sized.size(), members, refused, spread.state());
         Set<String> removed =
                 steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
         all.members().stream().filter(m -> removed.contains(m.id())).forEach(draft::delete);
@@ -104,6 +105,10 @@ final class Reckoning {
                         || new Fronts(cluster, now, all, situation, draft)
                                 .settle(spec.entrance(), leaving.keySet(), removed);
         Outlook outlook = new Outlook(spec, sized.size(), wanted.number(), members);
+        List<String> warnings =
+                Stream.of(RollbackNotice.warning(refusal, situation.time()), spread.warning())
+                        .flatMap(Optional::stream)
+                        .toList();
         ElasticState after =
                 new ElasticState(
                         sized.size(),
@@ -114,9 +119,45 @@ final class Reckoning {
                         leaving,
                         seen(members, removed),
                         reached
-                                ? outlook.status(refused, all, sighting.fault())
+                                ? outlook.status(warnings, all, sighting.fault())
                                 : outlook.unreached(),
-                        outlook.answering());
+                        outlook.answering(),
+                        refusal,
+                        spread.state());
+        return save(before, after);
+    }
+
+    private Roster.Steps steps(int size, List<Member> members, int refused, SpreadState spread) {
+        Duration drain = Duration.ofSeconds(spec.entrance().drainSeconds());
+        Predicate<Member> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
+        return new Roster(
+                        size,
+                        spec.version(),
+                        spec.rollout(),
+                        drain,
+                        patience(),
+                        situation.time(),
+                        now)
+                .next(members.stream().map(m -> mustGo.test(m) ? m.asDisplaced() : m).toList());
+    }
+
+    /**
+     * Makes the last proven version the wanted one. The next pass replaces the failed instances.
+     */
+    private Plan rollBack(ElasticState before) {
+        Version proven = before.proven().orElseThrow();
+        String message = RollbackNotice.message(now, spec, proven.member(), all.members());
+        draft.update(
+                cluster, ClusterSpec.elastic(spec.rolledBack(proven.number(), proven.member())));
+        event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
+        return save(
+                before,
+                before.rolledBack(
+                        spec.version(), new ElasticState.Refusal(situation.time(), message)));
+    }
+
+    private Plan save(ElasticState before, ElasticState after) {
+        Optional<Row> row = now.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             draft.expect(ElasticState.row(cluster.id()), row.map(Row::modRevision).orElse(0L));
             draft.put(after.put(cluster.id()));
@@ -168,10 +209,9 @@ final class Reckoning {
     }
 
     /** A version of which no instance answers is given up where there is one that did. */
-    private int refused(ElasticState before, List<Member> members) {
-        if (before.refused() == spec.version()
-                || before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
-            return before.refused() == spec.version() ? spec.version() : 0;
+    private boolean hasFailed(ElasticState before, List<Member> members) {
+        if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
+            return false;
         }
         List<Member> fresh = members.stream().filter(m -> m.version() == spec.version()).toList();
         boolean dead =
@@ -183,16 +223,12 @@ final class Reckoning {
                                                         ElasticState.Presence.SILENT,
                                                         patience(),
                                                         situation.time()));
-        return dead ? spec.version() : 0;
+        // Earlier releases recorded the refusal and left the specification as it was.
+        return dead || before.refused() == spec.version();
     }
 
     private Duration patience() {
         return spec.isAbroad() ? PATIENCE_WITH_CLOUDS : PATIENCE;
-    }
-
-    private Version wanted(ElasticState before, int refused) {
-        Version newest = new Version(spec.version(), spec.member());
-        return refused == spec.version() ? before.proven().orElse(newest) : newest;
     }
 
     /** Returns the number of the last one. */
@@ -273,12 +309,12 @@ final class Reckoning {
                     "'%s' goes from %d to %d instances. %s"
                             .formatted(cluster.name(), last.from(), last.to(), last.why()));
         }
-        if (after.refused() != 0 && after.refused() != before.refused()) {
+        if (after.spread().move().isPresent()
+                && !after.spread().move().equals(before.spread().move())) {
             event(
-                    Severity.WARNING,
-                    "rollout_given_up",
-                    "The new instances of '%s' did not answer: it goes on with what it had before."
-                            .formatted(cluster.name()));
+                    Severity.NOTICE,
+                    "cluster_rebalancing",
+                    "'%s' moves one instance to spread them evenly.".formatted(cluster.name()));
         }
         Function<ElasticState, Integer> proven =
                 state -> state.proven().map(Version::number).orElse(0);

@@ -1,11 +1,14 @@
 package dev.covey.master.control.elastic;
 
 import dev.covey.master.rows.ElasticState.Presence;
+import dev.covey.master.scheduler.SpreadCounts;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
+import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +22,16 @@ import java.util.TreeSet;
  * @param version that they are to have
  * @param drain how long connections may take to end
  * @param patience an instance that answers nobody for so long is given up
+ * @param resources for the zones of workers
  */
 record Roster(
-        int size, int version, Rollout rollout, Duration drain, Duration patience, Instant now) {
+        int size,
+        int version,
+        Rollout rollout,
+        Duration drain,
+        Duration patience,
+        Instant now,
+        Resources resources) {
 
     /** One that is to be replaced anyway is given up sooner. */
     private static final Duration LITTLE_PATIENCE = Duration.ofSeconds(10);
@@ -46,11 +56,15 @@ record Roster(
         int fresh = (int) staying.stream().filter(m -> !replaced.contains(m.id())).count();
         boolean rolling = fresh < staying.size();
         int missing = size - staying.size();
-        int beside = rolling ? Math.min(size - fresh, missing + rollout.surge()) : 0;
+        // A displaced instance is always replaced before it leaves, whatever an update may do.
+        int surge = Math.max(rollout.surge(), staying.stream().anyMatch(Member::displaced) ? 1 : 0);
+        int beside = rolling ? Math.min(size - fresh, missing + surge) : 0;
         surplus(staying, replaced).forEach(m -> leave.add(m.id()));
         Set<String> remove = new TreeSet<>();
         members.stream().filter(this::isOver).forEach(m -> remove.add(m.id()));
-        int made = Math.max(0, Math.max(missing, beside));
+        int draining =
+                (int) members.stream().filter(m -> !m.stays() && m.version() != version).count();
+        int made = Math.max(0, Math.max(missing, beside) - (surge == 0 ? draining : 0));
         int renewed = (int) staying.stream().filter(m -> m.version() == version).count();
         int make = rollout.canary() == 0 ? made : Math.clamp(rollout.canary() - renewed, 0, made);
         return new Steps(make, made - make, leave, remove);
@@ -64,13 +78,12 @@ record Roster(
         List<Member> old =
                 members.stream()
                         .filter(m -> m.stays() && !m.displaced() && m.version() != version)
-                        .sorted(Comparator.comparing(Member::made).thenComparing(Member::id))
                         .toList();
         int waiting = rollout.canary() == 0 ? 0 : Math.max(0, size - rollout.canary());
         Set<String> replaced = new TreeSet<>();
         members.stream().filter(Member::displaced).forEach(m -> replaced.add(m.id()));
         if (rollout.mode() == Mode.ROLLING) {
-            old.stream().skip(waiting).forEach(m -> replaced.add(m.id()));
+            firstToGo(old, members, old.size() - waiting).forEach(m -> replaced.add(m.id()));
         }
         return replaced;
     }
@@ -86,7 +99,8 @@ record Roster(
             if (!member.stays()) {
                 replacing |= !member.answers();
             } else if (replaced.contains(member.id())
-                    && member.isSo(Presence.SILENT, LITTLE_PATIENCE, now)) {
+                    && (member.isSo(Presence.SILENT, LITTLE_PATIENCE, now)
+                            || member.isSo(Presence.COMING, LITTLE_PATIENCE, now))) {
                 silent.add(member);
             } else if (!replacing && member.isSo(Presence.SILENT, patience, now)) {
                 silent.add(member);
@@ -101,16 +115,45 @@ record Roster(
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
         Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
         long serving = staying.stream().filter(m -> m.isSo(Presence.ANSWERING, ready, now)).count();
-        long spare = rolling ? serving - size : staying.size() - size;
-        return staying.stream()
-                .filter(m -> rolling ? replaced.contains(m.id()) : !m.kept())
-                .sorted(
-                        Comparator.comparing(Member::answers)
-                                .thenComparing(m -> m.version() == version)
-                                .thenComparing(Member::made, Comparator.reverseOrder())
-                                .thenComparing(Member::id))
-                .limit(Math.max(0, spare))
-                .toList();
+        if (!rolling) {
+            return firstToGo(
+                    staying.stream().filter(m -> !m.kept()).toList(),
+                    staying,
+                    staying.size() - size);
+        }
+        List<Member> candidates = staying.stream().filter(m -> replaced.contains(m.id())).toList();
+        if (serving > size) {
+            return firstToGo(candidates, staying, serving - size);
+        }
+        List<Member> outdated = candidates.stream().filter(m -> !m.displaced()).toList();
+        return firstToGo(outdated, staying, serving - size + rollout.unavailable());
+    }
+
+    /** Picks the unhealthy, then the outdated, then those in the fullest zone and worker. */
+    private List<Member> firstToGo(List<Member> candidates, List<Member> members, long count) {
+        if (count <= 0) {
+            return List.of();
+        }
+        SpreadCounts counts =
+                new SpreadCounts(
+                        resources,
+                        members.stream().filter(Member::stays).map(Member::worker).toList());
+        Comparator<Member> order =
+                Comparator.comparing(Member::answers)
+                        .thenComparing(m -> !m.displaced())
+                        .thenComparing(m -> m.version() == version)
+                        .thenComparingLong(m -> -counts.crowding(m.worker()))
+                        .thenComparing(Member::made, Comparator.reverseOrder())
+                        .thenComparing(Member::id);
+        List<Member> left = new ArrayList<>(candidates);
+        List<Member> picked = new ArrayList<>();
+        while (picked.size() < count && !left.isEmpty()) {
+            Member next = Collections.min(left, order);
+            left.remove(next);
+            picked.add(next);
+            counts.add(next.worker(), -1);
+        }
+        return picked;
     }
 
     /** It has let go of its connections, or had time enough to, or never had any. */

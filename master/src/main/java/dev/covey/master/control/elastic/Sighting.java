@@ -14,9 +14,11 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +31,9 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
 
     /** The label of an instance that is to stay when there are to be fewer. */
     private static final String PROTECTED = "protected";
+
+    /** How long a worker may be lost before instances that still serve there are replaced. */
+    private static final Duration AGENT_GRACE = Duration.ofMinutes(2);
 
     List<Member> members() {
         List<Map<String, Health>> fronts =
@@ -63,6 +68,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
         // The last report of a silent worker is out of date once others have taken over.
         return all.balancers().stream()
                 .filter(b -> BalancerDrainer.isReporting(now, b.spec()))
+                .filter(b -> lostSince(b.spec().node()).isEmpty())
                 .flatMap(
                         b ->
                                 ObservedBalancer.of(now.view(), b.id())
@@ -108,16 +114,40 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
                 instance.meta().createdAt(),
                 was.filter(seen -> seen.presence() == is).orElseGet(() -> new Seen(is, time)),
                 Optional.ofNullable(before.leaving().get(instance.id())),
-                isDisplaced(instance),
+                isDisplaced(instance) || isUnmanaged(instance),
                 instance.meta().labels().containsKey(PROTECTED),
                 !opinions.isEmpty()
                         && opinions.stream().allMatch(o -> o == Health.IDLE)
-                        && !hasUnreportedRequests());
+                        && !hasUnreportedRequests()
+                        && !hasSilentBalancer(),
+                instance.status().map(InstanceStatus::node).orElse(""));
     }
 
     /** A load balancer that is closing cannot tell which instances its last requests went to. */
     private boolean hasUnreportedRequests() {
         return all.balancers().stream().anyMatch(b -> b.spec().isIn(BalancerDrain.Phase.CLOSING));
+    }
+
+    /** A load balancer whose agent is restarting may have requests that nobody reports. */
+    private boolean hasSilentBalancer() {
+        return all.balancers().stream()
+                .flatMap(b -> lostSince(b.spec().node()).stream())
+                .anyMatch(since -> time.isBefore(since.plus(AGENT_GRACE)));
+    }
+
+    private boolean isUnmanaged(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.RUNNING)
+                .flatMap(status -> lostSince(status.node()))
+                .filter(since -> time.isAfter(since.plus(AGENT_GRACE)))
+                .isPresent();
+    }
+
+    private Optional<Instant> lostSince(String worker) {
+        return now.get(Type.NODE, worker)
+                .flatMap(Resource::status)
+                .filter(status -> status.state() == NodeStatus.State.LOST)
+                .map(NodeStatus::since);
     }
 
     private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {

@@ -131,7 +131,13 @@ final class ElasticControllerTest {
         web.change("broken", ROLLING);
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(3));
         assertThat(web.running("broken")).isZero();
-        assertThat(web.state().status().state()).isEqualTo(State.DEGRADED);
+        assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
+        assertThat(web.wanted().member().image()).isEqualTo("one");
+        assertThat(web.state().status().warnings())
+                .singleElement()
+                .asString()
+                .contains("'broken' was rolled back", "keeps image 'one'", "logs web-4");
+        assertThat(web.placement()).containsOnlyKeys("web-1", "web-2", "web-3");
         web.change("two", ROLLING);
         web.pass(90);
         assertThat(web.running("two")).isEqualTo(3);

@@ -20,6 +20,7 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +54,15 @@ final class Troupe {
     /** What a load balancer reports once it is told to close. */
     String closingState = "draining";
 
+    /** Lost workers whose instances still serve. */
+    final Set<String> agentless = new HashSet<>();
+
+    /** Workers that cannot start containers. */
+    final Set<String> unstartable = new HashSet<>();
+
+    /** Workers whose instances run, but cannot be reached. */
+    final Set<String> firewalled = new HashSet<>();
+
     /** How many processors' worth of work there is. */
     double work;
 
@@ -66,10 +77,15 @@ final class Troupe {
                     new ElasticController(loads()));
 
     Troupe(int workers) {
+        this(workers, 1);
+    }
+
+    /** Workers have 16 GiB each, and an instance needs the given amount. */
+    Troupe(int workers, int gibibytes) {
         for (String image : List.of("one", "two", "broken")) {
             bench.seed.create(image, new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         }
-        bench.seed.create("small", new FlavorSpec(1000, GIBIBYTE, 0));
+        bench.seed.create("small", new FlavorSpec(1000, gibibytes * GIBIBYTE, 0));
         for (int i = 1; i <= workers; i++) {
             worker("w" + i);
         }
@@ -116,6 +132,50 @@ final class Troupe {
                 new NodeStatus(NodeStatus.State.LOST, bench.clock.instant(), "", "1", List.of()));
     }
 
+    /** A lost worker is heard from again. */
+    void restore(String worker) {
+        lost.remove(worker);
+        bench.seed.status(
+                Kind.NODE,
+                worker,
+                new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+    }
+
+    /** Puts the workers, in order, into these zones. */
+    Troupe zones(List<String> zones) {
+        for (int i = 0; i < zones.size(); i++) {
+            String zone = zones.get(i);
+            bench.seed.change(
+                    Type.NODE,
+                    "w" + (i + 1),
+                    n ->
+                            new NodeSpec(
+                                    n.roles(),
+                                    zone,
+                                    n.links(),
+                                    n.publicAddress(),
+                                    n.ports(),
+                                    n.keyPin(),
+                                    n.availability(),
+                                    n.coefficientMilli()));
+        }
+        return this;
+    }
+
+    /** The worker of each instance, by instance name. */
+    Map<String, String> placement() {
+        return instances().stream()
+                .filter(i -> i.spec().owner().isPresent())
+                .collect(
+                        Collectors.toMap(
+                                Resource::name,
+                                i -> i.status().map(InstanceStatus::node).orElse("")));
+    }
+
+    ElasticSpec wanted() {
+        return bench.resources().need(Type.CLUSTER, WEB).spec().elastic().orElseThrow();
+    }
+
     /** Has it have another number of instances. */
     void resize(int size) {
         var cluster = bench.resources().need(Type.CLUSTER, WEB);
@@ -135,7 +195,12 @@ final class Troupe {
         var cluster = bench.resources().need(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ElasticSpec now =
-                spec(was.version() + 1, was.scale().least(), was.scale().most(), image, rollout);
+                spec(
+                        Math.max(was.version(), state().refused()) + 1,
+                        was.scale().least(),
+                        was.scale().most(),
+                        image,
+                        rollout);
         bench.seed.commit(new Draft(bench.store.view()).update(cluster, ClusterSpec.elastic(now)));
     }
 
@@ -180,7 +245,8 @@ final class Troupe {
         for (Resource<InstanceSpec, InstanceStatus> instance : instances()) {
             String node = instance.status().map(InstanceStatus::node).orElse("");
             if (!node.isEmpty() && !lost.contains(node)) {
-                put(new ObservedInstance(node, "active", "").put(instance.id()));
+                String state = unstartable.contains(node) ? "unstartable" : "active";
+                put(new ObservedInstance(node, state, "").put(instance.id()));
             }
         }
         for (var balancer : bench.resources().list(Type.LOAD_BALANCER)) {
@@ -209,7 +275,9 @@ final class Troupe {
                         .get(Type.INSTANCE, instance)
                         .filter(i -> !i.spec().image().equals("broken"))
                         .flatMap(Resource::status)
-                        .filter(s -> !lost.contains(s.node()))
+                        .filter(s -> !lost.contains(s.node()) || agentless.contains(s.node()))
+                        .filter(s -> !unstartable.contains(s.node()))
+                        .filter(s -> !firewalled.contains(s.node()))
                         .isPresent();
         if (!up) {
             return Health.DOWN;
@@ -254,7 +322,7 @@ final class Troupe {
 
     private List<Loads.Point> load(String node) {
         double share = Math.min(1, work / Math.max(1, state().answering()));
-        return lost.contains(node)
+        return lost.contains(node) || work == 0
                 ? List.of()
                 : IntStream.rangeClosed(0, 120)
                         .mapToObj(i -> bench.clock.instant().minusSeconds(600 - 5L * i))
