@@ -78,6 +78,7 @@ final class ElasticTest {
             assertThat(asked(two, "version")).isEqualTo("first");
 
             itsNetworkIsReachedThroughTheBastion();
+            aGuestLeavesTheWorkerWhereItsPortIsTaken();
             load();
             itIsReachedByTlsWhileItServes();
             until("it has grown", () -> web().path("answering").asInt(0) > 2);
@@ -100,6 +101,21 @@ final class ElasticTest {
                                     && two.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8000/")
                                             != 0);
             clients.forEach(client -> client.signal("KILL"));
+        }
+
+        private void aGuestLeavesTheWorkerWhereItsPortIsTaken() {
+            Running foreign = one.start("foreign", "busybox httpd -f -p 8100 -h /usr/share");
+            until(
+                    "the port is taken",
+                    () -> one.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8100/") == 0);
+            machines.tried(
+                    master,
+                    "instance create guest --image first --flavor small --prefer one --port 8100:80"
+                            + " -- httpd -f -p 80 -h /www");
+            String ask = "curl -s -m 5 http://%s:8100/version".formatted(two.address());
+            until("the other worker runs it", () -> master.tried(SHORT, ask).contains("first"));
+            machines.covey(master, "instance delete guest --yes");
+            foreign.signal("KILL");
         }
 
         private void refusesWhatCannotBe() {

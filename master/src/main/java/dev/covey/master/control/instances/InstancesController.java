@@ -3,11 +3,12 @@ package dev.covey.master.control.instances;
 import static java.util.stream.Collectors.toSet;
 
 import dev.covey.master.control.Liveness;
+import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.scheduler.Need;
-import dev.covey.master.scheduler.Scheduler;
+import dev.covey.master.scheduler.SpreadPlacer;
 import dev.covey.master.scheduler.Workers;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
@@ -28,8 +29,10 @@ import dev.covey.runtime.store.View;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,6 +60,7 @@ public final class InstancesController implements Controller {
     private final Liveness liveness;
     private final Withdrawals withdrawals = new Withdrawals();
     private final Failures failures = new Failures();
+    private final Map<String, Long> cutOff = new HashMap<>();
 
     /** Judges by when workers were heard from. */
     public InstancesController(Liveness liveness) {
@@ -77,6 +81,7 @@ public final class InstancesController implements Controller {
                 Key.statusPrefix(Kind.NODE),
                 ObservedNode.PREFIX,
                 ObservedInstance.PREFIX,
+                ObservedBalancer.PREFIX,
                 ObservedStack.PREFIX);
     }
 
@@ -106,17 +111,17 @@ public final class InstancesController implements Controller {
         }
         Silence silence = new Silence(liveness, situation.nanos());
         Workers workers = new Workers(now, silence::isLong);
-        Scheduler scheduler = workers.scheduler();
+        SpreadPlacer placer = new SpreadPlacer(now, workers);
         Abroad abroad = new Abroad(now);
         Whereabouts whereabouts =
                 new Whereabouts(
                         now,
                         silence,
-                        new Outage(now, silence),
+                        new Outage(now, silence, situation.time(), cutOff),
                         withdrawals,
                         failures,
                         workers,
-                        scheduler);
+                        placer);
         Draft draft = situation.draft();
         Set<String> watched = new HashSet<>();
         Set<String> moving = new HashSet<>();
@@ -127,7 +132,7 @@ public final class InstancesController implements Controller {
                             ? abroad.judge(instance)
                             : placed(instance)
                                     .map(before -> whereabouts.judge(instance, before))
-                                    .orElseGet(() -> place(instance.spec(), workers, scheduler));
+                                    .orElseGet(() -> place(instance.spec(), workers, placer));
             if (moves(instance.spec()) && !status.node().isEmpty()) {
                 watched.add(status.node());
             }
@@ -175,17 +180,17 @@ public final class InstancesController implements Controller {
 
     /** One that waits for a join string needs no place yet. */
     private static InstanceStatus place(
-            InstanceSpec instance, Workers workers, Scheduler scheduler) {
+            InstanceSpec instance, Workers workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()
                 ? new InstanceStatus(State.PENDING, "", "It gets a join string first.")
-                : place(workers.need(instance), scheduler);
+                : place(instance, workers.need(instance), placer);
     }
 
-    private static InstanceStatus place(Need need, Scheduler scheduler) {
-        return scheduler
-                .place(need)
+    private static InstanceStatus place(InstanceSpec instance, Need need, SpreadPlacer placer) {
+        return placer.place(instance, need)
                 .map(host -> new InstanceStatus(State.PENDING, host.id(), ""))
-                .orElseGet(() -> new InstanceStatus(State.PENDING, "", scheduler.why(need)));
+                .orElseGet(
+                        () -> new InstanceStatus(State.PENDING, "", placer.scheduler().why(need)));
     }
 
     private static void tell(

@@ -20,7 +20,12 @@ record Silence(Liveness liveness, long now) {
 
     /** A master that has just begun has heard nobody yet: it counts from then. */
     private Duration of(String node) {
-        return Duration.ofNanos(now - liveness.hearing(node).orElse(liveness.since()));
+        return Duration.ofNanos(now - lastHeard(node));
+    }
+
+    /** When its present silence began, by the monotonic clock. */
+    long lastHeard(String node) {
+        return liveness.hearing(node).orElse(liveness.since());
     }
 
     /** It has been heard from since this reign began. */

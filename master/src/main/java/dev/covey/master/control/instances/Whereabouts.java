@@ -2,7 +2,7 @@ package dev.covey.master.control.instances;
 
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.scheduler.Need;
-import dev.covey.master.scheduler.Scheduler;
+import dev.covey.master.scheduler.SpreadPlacer;
 import dev.covey.master.scheduler.Workers;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
@@ -30,16 +30,30 @@ record Whereabouts(
         Withdrawals withdrawals,
         Failures failures,
         Workers workers,
-        Scheduler scheduler) {
+        SpreadPlacer placer) {
 
     /** How it is now. */
     InstanceStatus judge(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
+        if (silence.isLong(node)) {
+            failures.forget(instance.id(), node);
+        }
         if (!kind.moves()) {
             return isReady(node)
-                    ? reported(instance.id(), before)
+                    ? afterStartFailure(instance, before)
+                            .orElseGet(() -> reported(instance.id(), before))
                     : unreachable(before, "Its worker is not heard from; it may be running.");
+        }
+        InstanceStatus said = reported(instance.id(), before);
+        if (silence.isOver(node)
+                && said.state() == State.RUNNING
+                && new ServingWitnesses(now, silence).confirm(instance)) {
+            return new InstanceStatus(
+                    State.RUNNING,
+                    node,
+                    "Its worker is not heard from, but it still serves.",
+                    before.before());
         }
         boolean singleton = kind == InstanceClass.SINGLETON;
         boolean withdrawn = !singleton || before.state().isWithdrawn();
@@ -53,16 +67,38 @@ record Whereabouts(
         }
         if (silence.isOver(node)) {
             return unreachable(
-                    before,
-                    "Its whole zone is not heard from. It is started elsewhere after a minute.");
+                    before, "Its whole zone fell silent. It is started elsewhere after a minute.");
         }
         if (before.state() == State.UNREACHABLE && !silence.isBroken(node)) {
             return before;
         }
-        InstanceStatus said = reported(instance.id(), before);
         // What belongs to an elastic cluster is replaced by that.
         boolean mayMove = instance.spec().owner().isEmpty() && instance.spec().running();
-        return mayMove ? moved(instance, before, said).orElse(said) : said;
+        return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before))
+                .orElse(said);
+    }
+
+    /** Moves an instance that otherwise stays put, if its worker could never start it. */
+    private Optional<InstanceStatus> afterStartFailure(
+            Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+        String node = before.node();
+        if (!instance.spec().running() || !neverStarted(instance.id(), node)) {
+            return Optional.empty();
+        }
+        failures.note(instance.id(), node, true, silence.now());
+        if (!failures.isOver(instance.id(), node, true)) {
+            return Optional.empty();
+        }
+        Need need = workers.need(instance.spec()).failedOn(failures.of(instance.id()));
+        String why = "Its worker could not start it. " + reported(instance.id(), before).why();
+        return placer.place(instance.spec(), need)
+                .map(host -> new InstanceStatus(State.PENDING, host.id(), why, node));
+    }
+
+    private boolean neverStarted(String instance, String node) {
+        return ObservedInstance.of(now.view(), instance)
+                .filter(said -> said.node().equals(node) && said.neverStarted())
+                .isPresent();
     }
 
     /**
@@ -74,7 +110,11 @@ record Whereabouts(
             InstanceStatus before,
             InstanceStatus said) {
         if (said.state() == State.FAILED) {
-            failures.note(instance.id(), before.node(), silence.now());
+            failures.note(
+                    instance.id(),
+                    before.node(),
+                    neverStarted(instance.id(), before.node()),
+                    silence.now());
         }
         InstanceSpec spec = instance.spec();
         Need need = workers.need(spec).failedOn(failures.of(instance.id()));
@@ -87,8 +127,7 @@ record Whereabouts(
         if (moving && !withdrawals.isOver(instance.id(), silence.now())) {
             return Optional.of(before);
         }
-        return scheduler
-                .place(need)
+        return placer.place(spec, need)
                 .map(
                         host ->
                                 singleton && !moving
@@ -108,12 +147,12 @@ record Whereabouts(
         if (emptied) {
             return "Its worker is drained.";
         }
-        if (failures.isOver(instance.id(), node)) {
+        if (failures.isOver(instance.id(), node, neverStarted(instance.id(), node))) {
             return "It did not run on its worker.";
         }
         String wished = need.wish().prefer();
         boolean better = !wished.isEmpty() && !wished.equals(node);
-        return better && scheduler.hasPreferred(need)
+        return better && placer.scheduler().hasPreferred(need)
                 ? "The worker that it prefers can take it again."
                 : "";
     }
@@ -127,14 +166,14 @@ record Whereabouts(
 
     private InstanceStatus elsewhere(InstanceSpec instance, InstanceStatus before) {
         Need need = workers.need(instance);
-        return scheduler
-                .place(need)
+        return placer.place(instance, need)
                 .map(host -> new InstanceStatus(State.PENDING, host.id(), "", before.node()))
                 .orElseGet(
                         () ->
                                 unreachable(
                                         before,
-                                        "Its worker is not heard from. " + scheduler.why(need)));
+                                        "Its worker is not heard from. "
+                                                + placer.scheduler().why(need)));
     }
 
     private static InstanceStatus unreachable(InstanceStatus before, String why) {

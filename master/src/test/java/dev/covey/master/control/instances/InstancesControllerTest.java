@@ -271,6 +271,41 @@ final class InstancesControllerTest {
     }
 
     @Test
+    void anInstanceOfAnyClassLeavesWorkersThatCannotStartIt() {
+        String[] workers = {"u", "v", "w", "x", "y", "z"};
+        List.of(workers).forEach(this::worker);
+        for (InstanceClass kind : InstanceClass.values()) {
+            String id = "i" + kind.ordinal();
+            instance(id, kind);
+            List<String> tried = new ArrayList<>();
+            while (tried.size() < workers.length) {
+                tried.add(status(id).node());
+                put(new ObservedInstance(tried.getLast(), "unstartable", "Port in use.").put(id));
+                pass(50, workers);
+            }
+            assertThat(tried).as("%s", kind).containsExactlyInAnyOrder(workers);
+            assertThat(status(id).node()).isEqualTo(tried.getLast());
+        }
+    }
+
+    @Test
+    void theFirstWorkerBackDoesNotEndTheMinuteOfItsZone() {
+        for (String worker : List.of("w1", "w2")) {
+            worker(worker);
+            bench.seed.change(Type.NODE, worker, spec -> inNorth(spec));
+        }
+        instance("i", InstanceClass.REPLICA);
+        worker("v");
+        pass(20, "w1", "w2", "v");
+        pass(20, "v");
+        pass(35, "w2", "v");
+        assertThat(status("i").node()).isEqualTo("w1");
+        pass(10, "w1", "w2", "v");
+        pass(14, "w2", "v");
+        assertThat(status("i").node()).as("lost alone this time").isNotEqualTo("w1");
+    }
+
+    @Test
     void whatEndsNowAndThenStays() {
         worker("v");
         instance("a", InstanceClass.REPLICA);
@@ -333,6 +368,7 @@ final class InstancesControllerTest {
         pass(20, "w");
         pass(15);
         assertThat(status("a").why()).contains("Its worker is not heard from. No worker");
+        beats.put("v", bench.clock.nanos());
         worker("v");
         pass(6, "v");
         assertThat(status("a").node()).isEqualTo("v");

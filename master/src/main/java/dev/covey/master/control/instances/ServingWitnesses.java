@@ -1,0 +1,39 @@
+package dev.covey.master.control.instances;
+
+import dev.covey.master.command.instances.Crew;
+import dev.covey.master.rows.ObservedBalancer;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+
+/**
+ * Finds out whether an elastic instance still serves although its worker's agent is silent, as
+ * during a restart of the agent. Only nodes that are heard from themselves are believed.
+ */
+record ServingWitnesses(Resources now, Silence silence) {
+
+    /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
+    boolean confirm(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.spec()
+                .owner()
+                .filter(
+                        owner ->
+                                passesChecks(owner.cluster(), instance.id())
+                                        || isHeard(instance.id()))
+                .isPresent();
+    }
+
+    private boolean passesChecks(String cluster, String instance) {
+        return now.list(Type.LOAD_BALANCER).stream()
+                .filter(balancer -> balancer.spec().cluster().equals(cluster))
+                .flatMap(balancer -> ObservedBalancer.of(now.view(), balancer.id()).stream())
+                .filter(report -> report.state().equals("active") && !silence.isLong(report.node()))
+                .anyMatch(report -> report.members().get(instance) == ObservedBalancer.Health.UP);
+    }
+
+    private boolean isHeard(String instance) {
+        return Crew.node(now, instance).filter(node -> !silence.isLong(node.id())).isPresent();
+    }
+}
