@@ -67,7 +67,8 @@ export const changeCluster: Handler = (call, _, id = "") => {
     return ok(view(world, "clusters", resize(world, row, { ...before, ...body })));
   }
   const { id: image, name: imageName } = need(world, "images", String(body["image"]));
-  const elastic = sized(row.name, { ...before, image, imageName }, before.size);
+  const limits = { ...(before as { rollout?: object }).rollout, ...(body["rollout"] as object) };
+  const elastic = sized(row.name, { ...before, image, imageName, rollout: limits }, before.size);
   world.update("clusters", row, { elastic });
   return { status: 202, body: rollout(world, row, actor) };
 };

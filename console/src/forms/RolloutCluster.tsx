@@ -1,5 +1,7 @@
+import { useState } from "react";
 import type { Cluster } from "~/api/types/cluster";
 import { SelectField } from "~/ui/SelectField";
+import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor } from "./ImageAndFlavor";
 import { fieldError } from "./useAction";
@@ -10,7 +12,7 @@ const MODES = [
   {
     value: "rolling",
     label: "Replace them now",
-    hint: "One after the other, while as many as before answer.",
+    hint: "One after the other.",
   },
   {
     value: "canary",
@@ -26,6 +28,9 @@ const ROLLOUTS = {
   lazy: { mode: "lazy" },
 } as const;
 
+const IN_PLACE = { maxSurge: 0, maxUnavailable: 1 };
+const SURGE = { maxSurge: 1, maxUnavailable: 0 };
+
 /** Gives the instances of an elastic cluster another image. */
 export default function RolloutCluster(props: { item: Cluster; onClose(): void }) {
   const { item, onClose } = props;
@@ -34,6 +39,11 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
     flavor: item.elastic?.flavor ?? "",
     mode: "rolling",
   });
+  const wasInPlace = item.elastic?.rollout.maxSurge === 0;
+  const [inPlace, setInPlace] = useState(wasInPlace);
+  const limits = inPlace ? IN_PLACE : SURGE;
+  // Limits that were set through the API stay unless the switch is changed.
+  const rollout = { ...ROLLOUTS[fields.mode], ...(inPlace === wasInPlace ? {} : limits) };
   const action = useRollout(item.id, onClose);
   const { image, flavor, mode } = fields;
   return (
@@ -43,7 +53,7 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
       submit="Roll out"
       action={action}
       fields={["image", "flavor"]}
-      onSubmit={() => void action.run({ image, flavor, rollout: ROLLOUTS[mode] })}
+      onSubmit={() => void action.run({ image, flavor, rollout })}
       onClose={onClose}
     >
       <ImageAndFlavor
@@ -58,6 +68,12 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
         choices={MODES}
         onChange={set("mode")}
         error={fieldError(action.problem, "rollout.mode")}
+      />
+      <Switch
+        label="Replace in place"
+        hint="For full workers: each old instance stops first, so one fewer serves meanwhile."
+        checked={inPlace}
+        onChange={setInPlace}
       />
     </FormDialog>
   );

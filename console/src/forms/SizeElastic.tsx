@@ -3,6 +3,7 @@ import { paths } from "~/api/paths";
 import type { Cluster, Elastic } from "~/api/types/cluster";
 import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
+import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { SizeFields } from "./SizeFields";
 import { TryLoad } from "./TryLoad";
@@ -30,6 +31,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
     by: fixedSize === 0 ? "load" : "number",
     number: String(fixedSize === 0 ? elastic.size : fixedSize),
     schedules: elastic.schedules.join("\n"),
+    rebalance: elastic.rebalance,
   });
   const edit = useEdit("clusters", item, paths.linkedCluster(item.id), onClose);
   const { problem } = edit.action;
@@ -41,8 +43,9 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   };
 
   function submit() {
-    const { minSize, maxSize, scaleBy, schedules } = elastic;
-    edit.save(changed({ minSize, maxSize, scaleBy, fixedSize, schedules }, next));
+    const { minSize, maxSize, scaleBy, schedules, rebalance } = elastic;
+    const before = { minSize, maxSize, scaleBy, fixedSize, schedules, rebalance };
+    edit.save(changed(before, { ...next, rebalance: fields.rebalance }));
   }
 
   return (
@@ -87,6 +90,14 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
         error={fieldError(problem, "schedules")}
       />
 
+      {cloud === "" && elastic.vpnRoute === "" ? (
+        <Switch
+          label="Rebalance"
+          hint="When a worker joins or returns, move instances to it one at a time."
+          checked={fields.rebalance}
+          onChange={set("rebalance")}
+        />
+      ) : null}
       <TryLoad cluster={item.id} measure={fields.measure} settings={next} />
     </FormDialog>
   );

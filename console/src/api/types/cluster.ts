@@ -51,6 +51,9 @@ export interface Elastic {
   scaleBy: string;
   /** Times with more of them, such as `mon-fri 08:00-18:00 6 Europe/Berlin`. */
   schedules: string[];
+  /** Whether instances are moved to keep them spread over zones and workers. */
+  rebalance: boolean;
+  rollout: { maxSurge: number; maxUnavailable: number };
   protocol: "http" | "tcp";
   /** Where workers lead to them; 0 if nobody does. */
   port: number;

@@ -28,6 +28,18 @@ test("an elastic cluster has a network, a bastion and a measure of its own", asy
   await expect(chat).toContainText("10.200.0.11");
 });
 
+test("rebalancing can be turned off", async ({ page, enter }) => {
+  await enter("/");
+  await open(page, "How many…");
+  const rebalance = page.getByRole("switch", { name: "Rebalance" });
+  await expect(rebalance).toHaveAttribute("aria-checked", "true");
+  await rebalance.click();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("shop is changed")).toBeVisible();
+  await open(page, "How many…");
+  await expect(rebalance).toHaveAttribute("aria-checked", "false");
+});
+
 test("an elastic cluster has as many instances as it is told to", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });

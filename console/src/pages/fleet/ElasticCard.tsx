@@ -32,6 +32,11 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
           <Notice tone={status.state === "Degraded" ? "warn" : "info"}>{status.why}</Notice>
         </div>
       ) : null}
+      {(status.warnings ?? []).map((warning) => (
+        <div key={warning} className={styles["notice"]}>
+          <Notice tone="warn">{warning}</Notice>
+        </div>
+      ))}
       <dl className={styles["counts"]}>
         <Count name="Answering" value={elastic.answering} />
         <Count name={elastic.fixedSize === 0 ? "Wanted" : "Fixed"} value={elastic.size} />
