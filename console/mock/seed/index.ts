@@ -93,6 +93,7 @@ function usual(world: World, more: number): void {
     world.observe("inbounds", warsaw, {
       status: {
         state: "Unavailable",
+        reason: "unreachable",
         why: "Port 443 of waw-1 does not answer.",
         observedGeneration: 1,
       },

@@ -370,6 +370,7 @@ export interface Inbound {
   shortIds: string[];
   status: {
     state: "Pending" | "Active" | "Failed" | "Unavailable";
+    reason?: "serverUnavailable" | "noData" | "unreachable" | "masqueradeDown" | "suspect";
     why: string;
     observedGeneration: number;
   };

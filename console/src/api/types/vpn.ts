@@ -2,6 +2,13 @@ import type { Meta } from "./shared";
 
 export type InboundState = "Pending" | "Active" | "Failed" | "Unavailable";
 
+export type InboundReason =
+  | "serverUnavailable"
+  | "noData"
+  | "unreachable"
+  | "masqueradeDown"
+  | "suspect";
+
 export interface Inbound extends Meta {
   node: string;
   nodeName: string;
@@ -15,7 +22,12 @@ export interface Inbound extends Meta {
   allowedNetworks: string[];
   publicKey: string;
   shortIds: string[];
-  status: { state: InboundState; why?: string; observedGeneration?: number };
+  status: {
+    state: InboundState;
+    reason?: InboundReason;
+    why?: string;
+    observedGeneration?: number;
+  };
   online: number;
 }
 

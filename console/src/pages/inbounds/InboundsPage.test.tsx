@@ -9,6 +9,11 @@ test("a taken port is refused beside its field", async ({ page, enter }) => {
   await expect(page.getByLabel("Port")).toHaveAccessibleDescription(/Choose another port/);
 });
 
+test("an inbound that fails its probes says so", async ({ page, enter }) => {
+  await enter("/clusters/self/inbounds");
+  await expect(row(page, "Warsaw")).toContainText("Unreachable from your servers");
+});
+
 test("deleting the last inbound of a route is foretold", async ({ page, enter }) => {
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "Actions for London" }).click();

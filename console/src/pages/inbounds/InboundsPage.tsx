@@ -14,10 +14,10 @@ import { Menu } from "~/ui/Menu";
 import { Page } from "~/ui/Page";
 import { SearchField } from "~/ui/SearchField";
 import { Skeleton } from "~/ui/Skeleton";
-import { State } from "~/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { useParam } from "~/util/useParam";
 import { plural } from "~/util/words";
+import { InboundHealth } from "./InboundHealth";
 
 export default function InboundsPage() {
   const { items, synced } = useItems("inbounds");
@@ -103,7 +103,7 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
         </button>
       </td>
       <td data-label="State" title={inbound.status.why}>
-        <State state={inbound.status.state} />
+        <InboundHealth status={inbound.status} />
       </td>
       <td data-label="Server">
         {inbound.nodeName}

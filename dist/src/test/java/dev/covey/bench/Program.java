@@ -1,5 +1,7 @@
 package dev.covey.bench;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.runtime.task.Tasks;
 import java.io.IOException;
@@ -109,8 +111,15 @@ final class Program {
         int ports = freeBase();
         // Nobody is there to be imitated: that is said, and the inbound is made all the same.
         String[] up = {"up", "--masquerade", "127.0.0.1:9"};
-        node(data, onLoopback(ports, up)).close();
-        return new Home(this, data, ports);
+        Home founded = new Home(this, data, ports);
+        try (Node _ = node(data, onLoopback(ports, up))) {
+            // Probes would withdraw the inbound, and subscriptions would be measured empty.
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(
+                            () -> founded.covey("inbound", "update", "inbound-1", "--no-probes"));
+        }
+        return founded;
     }
 
     /** Starts a node and waits until it is ready. */

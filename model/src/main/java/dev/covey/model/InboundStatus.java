@@ -1,12 +1,42 @@
 package dev.covey.model;
 
+import java.util.Optional;
+
 /**
  * How an inbound is; written by the placement controller from what its worker reports.
  *
  * @param why one sentence
  * @param observedGeneration the generation that the worker last carried out; 0 for none
+ * @param reason why it is unavailable or in doubt, for programs
  */
-public record InboundStatus(State state, String why, long observedGeneration) implements Status {
+public record InboundStatus(
+        State state, String why, long observedGeneration, Optional<Reason> reason)
+        implements Status {
+
+    /** A status without a reason. */
+    public InboundStatus(State state, String why, long observedGeneration) {
+        this(state, why, observedGeneration, Optional.empty());
+    }
+
+    /** What heartbeats and probes found wrong. */
+    public enum Reason {
+        /** Its worker is lost or removed. */
+        SERVER_UNAVAILABLE,
+        /** Its worker is lost, but other workers still get through. */
+        NO_DATA,
+        /** Several other workers agree that they cannot get through. */
+        UNREACHABLE,
+        /** Its worker cannot reach the masquerade site. */
+        MASQUERADE_DOWN,
+        /** Probes fail, but too few witnesses agree; it stays active. */
+        SUSPECT
+    }
+
+    /** Whether its worker runs it, but it is unavailable because probes fail. */
+    public boolean withdrawnByProbes() {
+        return reason.filter(r -> r == Reason.UNREACHABLE || r == Reason.MASQUERADE_DOWN)
+                .isPresent();
+    }
 
     /** The life of an inbound. Only active ones are shown to users. */
     public enum State implements StateWord {

@@ -12,6 +12,9 @@ import java.util.Optional;
  */
 public interface VpnDriver {
 
+    /** The user number of probes. The core answers this user itself, and readings leave it out. */
+    long PROBE_USER = 0;
+
     /**
      * What an inbound serves.
      *

@@ -1,5 +1,8 @@
 package dev.covey.agent.session;
 
+import static dev.covey.agent.session.EpochMarks.epoch;
+import static dev.covey.agent.session.EpochMarks.mark;
+
 import com.google.protobuf.ByteString;
 import dev.covey.agent.desired.Desired;
 import dev.covey.agent.desired.Intake;
@@ -7,7 +10,6 @@ import dev.covey.agent.leash.Permits;
 import dev.covey.agent.meter.Usage;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.time.ClusterTime;
-import dev.covey.model.Epoch;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
@@ -22,6 +24,7 @@ import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.Held;
 import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.Refused;
 import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.Renewal;
@@ -36,7 +39,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +68,8 @@ public final class Talk {
             Office office,
             Errands errands,
             ClusterTime time,
-            Permits permits) {
+            Permits permits,
+            Optional<ProbeRunner> probes) {
 
         Ids ids() {
             return self.ids();
@@ -103,6 +109,7 @@ public final class Talk {
     /** When each heartbeat was sent that is not answered yet, by the clock of permits. */
     private final TreeMap<Long, Long> sent = new TreeMap<>();
 
+    private final AtomicReference<@Nullable ProbeReport> probeReport = new AtomicReference<>();
     private long reportAt = Long.MIN_VALUE;
     private long reportSent = -1;
     private long askAt = Long.MIN_VALUE;
@@ -131,6 +138,7 @@ public final class Talk {
                 .setEpoch(mark(parts.desired().epoch()))
                 .setAppliedHash(parts.desired().hash().bytes())
                 .setClockMillis(wallMillis())
+                .setProbes(parts.probes().isPresent())
                 .setBootId(parts.self().bootId())
                 .addAllAddresses(parts.self().addresses().get())
                 .build();
@@ -155,6 +163,7 @@ public final class Talk {
         sendUsage();
         askForRenewal(now);
         sendHeld();
+        sendProbeReport();
         Duration untilBeat = Duration.ofNanos(heartbeatAt - now);
         return new Verdict.GoOn(untilBeat.compareTo(left) < 0 ? untilBeat : left);
     }
@@ -189,6 +198,10 @@ public final class Talk {
                             .told(message.getOffice().getMaster(), message.getOffice().getMember());
             case TRUST -> trust(message.getTrust());
             case ERRAND -> parts.errands().asked(message.getErrand(), line::answer);
+            case PROBES ->
+                    parts.probes()
+                            .ifPresent(
+                                    runner -> runner.start(message.getProbes(), probeReport::set));
             case MESSAGE_NOT_SET -> LOG.debug("a message of a newer master is passed over");
         }
         return AT_ONCE;
@@ -288,6 +301,13 @@ public final class Talk {
         }
     }
 
+    private void sendProbeReport() {
+        ProbeReport report = probeReport.getAndSet(null);
+        if (report != null) {
+            line.send(FromAgent.newBuilder().setProbes(report).build());
+        }
+    }
+
     private void sendUsage() {
         List<UsageBatch> sealed = parts.usage().sealed();
         for (UsageBatch batch : sealed) {
@@ -374,16 +394,5 @@ public final class Talk {
 
     private String lower(EpochMark found) {
         return "its epoch " + epoch(found) + " is lower than " + parts.desired().epoch();
-    }
-
-    private static Epoch epoch(EpochMark mark) {
-        return new Epoch(mark.getIncarnation(), mark.getTerm());
-    }
-
-    private static EpochMark mark(Epoch epoch) {
-        return EpochMark.newBuilder()
-                .setIncarnation(epoch.incarnation())
-                .setTerm(epoch.term())
-                .build();
     }
 }

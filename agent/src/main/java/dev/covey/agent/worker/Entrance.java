@@ -8,5 +8,17 @@ import java.util.Optional;
  *
  * @param inbound empty if what they sent is none
  * @param why it is none
+ * @param probeCredential of the probe user; empty if the masters sent none
  */
-record Entrance(long generation, String route, Optional<Inbound> inbound, String why) {}
+record Entrance(
+        long generation,
+        String route,
+        Optional<Inbound> inbound,
+        String why,
+        String probeCredential) {
+
+    @Override
+    public String toString() {
+        return "Entrance[" + inbound + "]";
+    }
+}

@@ -1,6 +1,7 @@
 package dev.covey.agent.worker;
 
 import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.ProblemException;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
@@ -67,11 +68,14 @@ final class Roster {
         return member.credential();
     }
 
-    /** Credentials of all users who may come in on a route now, by number. */
-    Map<Long, String> admitted(String route, long clusterMillis) {
+    /** Credentials of all users who may come in through an inbound now, by number. */
+    Map<Long, String> admitted(Entrance entrance, long clusterMillis) {
         Map<Long, String> admitted = new HashMap<>();
+        if (!entrance.probeCredential().isEmpty()) {
+            admitted.put(VpnDriver.PROBE_USER, entrance.probeCredential());
+        }
         for (Member member : members.values()) {
-            if (member.mayUse(route) && !member.expired(clusterMillis)) {
+            if (member.mayUse(entrance.route()) && !member.expired(clusterMillis)) {
                 admitted.put(member.number(), member.credential());
             }
         }
@@ -85,10 +89,11 @@ final class Roster {
     private static Entrance entrance(InboundItem item) {
         try {
             Optional<Inbound> inbound = Optional.of(Inbound.of(item));
-            return new Entrance(item.getGeneration(), item.getRoute(), inbound, "");
+            return new Entrance(
+                    item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
         } catch (ProblemException e) {
             String why = e.problem().message();
-            return new Entrance(item.getGeneration(), item.getRoute(), Optional.empty(), why);
+            return new Entrance(item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
         }
     }
 

@@ -228,9 +228,9 @@ public final class Worker implements Loop.Step {
         Inbound inbound = entrance.inbound().orElseThrow();
         String route = entrance.route();
         if (!gates.isOpen(inbound.id(), inbound.shape())) {
-            gates.open(inbound, roster.admitted(route, clusterMillis));
+            gates.open(inbound, roster.admitted(entrance, clusterMillis));
         } else if (whole) {
-            gates.settle(inbound.id(), roster.admitted(route, clusterMillis));
+            gates.settle(inbound.id(), roster.admitted(entrance, clusterMillis));
         } else if (!dirtyUsers.isEmpty()) {
             gates.settle(inbound.id(), some(route, clusterMillis), dirtyUsers);
         }

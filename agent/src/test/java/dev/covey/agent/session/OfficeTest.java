@@ -53,7 +53,8 @@ final class OfficeTest {
                         (master, member) -> offices.add(master + "/" + member),
                         Errands.NONE,
                         new ClusterTime(clock),
-                        new Permits(clock::nanos, new FakeLeash()));
+                        new Permits(clock::nanos, new FakeLeash()),
+                        Optional.empty());
         MasterBook book = new MasterBook(file, certificates, Optional.empty());
         return new Session(masters, book, parts, why -> {});
     }

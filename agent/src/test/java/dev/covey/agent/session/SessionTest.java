@@ -318,7 +318,8 @@ final class SessionTest {
                         (master, member) -> {},
                         Errands.NONE,
                         time,
-                        new Permits(clock::nanos, new FakeLeash()));
+                        new Permits(clock::nanos, new FakeLeash()),
+                        Optional.empty());
         return new Session(masters, book, parts, removals::add);
     }
 

@@ -54,6 +54,20 @@ final class WorkerTest {
     }
 
     @Test
+    void theProbeUserIsAdmittedAtAnOpenInboundAndStaysWhenUsersChange() {
+        Item.Builder item = inbound("a", 443, "r1").toBuilder();
+        want(item.build(), user(1));
+        step();
+        vpn.takeCalls();
+        item.getInboundBuilder().setProbeCredential("probe");
+        want(item.build());
+        step();
+        remove("user/1");
+        step();
+        assertThat(vpn.takeCalls()).containsExactly("admit a [0]", "expel a [1]");
+    }
+
+    @Test
     void oneChangedUserIsOneCallAndNobodyElseIsTouched() {
         want(inbound("a", 443, "r1"), user(1), user(2, "r1"));
         step();

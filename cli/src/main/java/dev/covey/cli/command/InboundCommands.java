@@ -156,6 +156,12 @@ public final class InboundCommands {
                             description = "Refuse BitTorrent, or not.")
                     @Nullable Boolean blockTorrents,
             @Mixin AllowList allowList,
+            @Option(
+                            names = "--probes",
+                            negatable = true,
+                            description =
+                                    "Have workers probe it (the default), or offer it unchecked.")
+                    @Nullable Boolean probes,
             @Option(names = "--force", description = "Even if the masquerade site fails its check.")
                     boolean force) {
         var body =
@@ -174,6 +180,9 @@ public final class InboundCommands {
                         allowList.withWarning(connection));
         if (port != null || masquerade != null) {
             connection.output().note(REFRESH_NOTE);
+        }
+        if (probes != null) {
+            body.putObject("labels").put("probes", probes ? null : "off");
         }
         connection
                 .output()

@@ -62,9 +62,11 @@ final class FirstSteps {
             client.post(API + "/inbounds", body);
         } catch (Refusal refusal) {
             remarks.add(
-                    "The masquerade site failed its check: %s The inbound is made; give"
+                    "The masquerade site failed its check: %s The inbound is made, but"
                                     .formatted(refusal.getMessage())
-                            + " another with 'covey inbound update inbound-1 --masquerade HOST'.");
+                            + " nobody can connect until the site answers: the cluster will be"
+                            + " Degraded. Choose another with 'covey inbound update inbound-1"
+                            + " --masquerade HOST'.");
             client.post(API + "/inbounds?force=true", body);
         }
     }

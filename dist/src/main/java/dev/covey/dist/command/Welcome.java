@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -54,18 +55,33 @@ final class Welcome {
     private JsonNode links(String user) {
         String path = API + "/users/" + Client.part(user) + "/link";
         JsonNode links = client.get(path).json();
-        for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && hasInbounds(); i++) {
+        for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && mayBecomeActive(); i++) {
             Tasks.pause(Duration.ofMillis(200));
             links = client.get(path).json();
         }
         if (links.path("links").isEmpty()) {
             output.note("No worker serves an inbound yet; see 'covey inbound list'.");
+            firstInbounds()
+                    .map(inbound -> inbound.at("/status/why").asString(""))
+                    .filter(why -> !why.isEmpty())
+                    .findFirst()
+                    .ifPresent(output::note);
         }
         return links;
     }
 
-    private boolean hasInbounds() {
-        return !client.get(API + "/inbounds?limit=1").json().path("items").isEmpty();
+    /** Waiting does not bring a masquerade site back. */
+    private boolean mayBecomeActive() {
+        return firstInbounds()
+                .anyMatch(
+                        inbound ->
+                                !inbound.at("/status/reason")
+                                        .asString("")
+                                        .equals("masqueradeDown"));
+    }
+
+    private Stream<JsonNode> firstInbounds() {
+        return client.get(API + "/inbounds?limit=10").json().path("items").valueStream();
     }
 
     private void firstUser(NodeFile node) {

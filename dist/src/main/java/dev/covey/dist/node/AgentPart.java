@@ -112,7 +112,8 @@ final class AgentPart implements AutoCloseable {
                         mastership::told,
                         attendant(engine.console(around.tasks()), restarts),
                         time,
-                        permits);
+                        permits,
+                        Optional.of(closing.add(new Drivers(around).prober(report))));
         mastership.onTrouble(now -> report.warnings("master", now));
         MasterBook book =
                 new MasterBook(around.directory().masters(), certificates, Optional.of(own()));
@@ -134,11 +135,10 @@ final class AgentPart implements AutoCloseable {
         driver.onChange(working::wake);
         report.onChange(talking::wake);
         meter.onChange(talking::wake);
-        List<Loop> others = others(desired, names, report);
         working.start();
         loop("meter", meter).start();
         keeping.start();
-        others.forEach(Loop::start);
+        others(desired, names, report).forEach(Loop::start);
         loop("disks", disks).start();
         talking.start();
     }

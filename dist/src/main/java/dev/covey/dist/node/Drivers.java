@@ -3,6 +3,8 @@ package dev.covey.dist.node;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.driver.xray.XraySettings;
+import dev.covey.agent.probe.InboundProber;
+import dev.covey.agent.report.Report;
 import dev.covey.dist.program.Core;
 import java.nio.file.Path;
 
@@ -13,6 +15,16 @@ final class Drivers {
 
     Drivers(Surroundings around) {
         this.around = around;
+    }
+
+    /** Probes inbounds, with the core's program as the client. */
+    InboundProber prober(Report report) {
+        return new InboundProber(
+                Core.find().orElse(Path.of("xray")),
+                around.directory().agent().resolve("probe"),
+                report,
+                around.tasks(),
+                around.clock());
     }
 
     /** The VPN core; where it is missing the driver says so and the rest still runs. */

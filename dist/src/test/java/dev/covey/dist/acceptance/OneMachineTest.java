@@ -112,6 +112,8 @@ final class OneMachineTest {
         assertThat(first)
                 .contains("Client link", "not the subscription", "It runs in the background");
         assertThat(first.indexOf("vless://")).isLessThan(first.indexOf("/sub/"));
+        // The default masquerade site is out of reach here, so probes would withdraw the link.
+        host.run(SOON, covey + "inbound update inbound-1 --no-probes");
         String process = host.run("cat " + DATA + "/lock");
 
         host.run("kill -9 " + process);

@@ -95,6 +95,7 @@ final class SecretsTest {
             machines.covey(one, "route create west");
             String inbound = "inbound create in1 --node one --port 443 --masquerade 10.77.0.9:443";
             machines.covey(one, inbound + " --route west --force");
+            machines.covey(one, "inbound update in1 --no-probes"); // That site does not exist.
             Pattern link = Pattern.compile("vless://([0-9a-f-]{36})@");
             Cluster.until(
                     "a link",

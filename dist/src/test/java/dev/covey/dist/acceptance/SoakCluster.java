@@ -147,9 +147,11 @@ final class SoakCluster {
     }
 
     /** Includes instances that only finish their requests. */
-JsonNode instances() { return Machines.asked(master, "instances").path("items"); }
+    JsonNode instances() {
+        return Machines.asked(master, "instances").path("items");
+    }
 
-List<String> offeredBalancers() {
+    List<String> offeredBalancers() {
         return web().path("balancers")
                 .valueStream()
                 .filter(each -> each.path("serves").asBoolean())

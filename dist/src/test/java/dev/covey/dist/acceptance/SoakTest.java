@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 /** No request fails and no VPN user is cut while workers are disturbed; see docs/reliability.md. */
 @Tag("acceptance")
@@ -163,12 +162,12 @@ final class SoakTest {
         }
 
         private boolean hasSize(int size) {
-            return cluster.web().path("answering").asInt() == size && cluster.instances().size() == size;
+            return cluster.web().path("answering").asInt() == size
+                    && cluster.instances().size() == size;
         }
 
         private boolean hasInstance(Host worker) {
-            return cluster.instances().findValuesAsString("nodeName")
-                    .contains(worker.name());
+            return cluster.instances().findValuesAsString("nodeName").contains(worker.name());
         }
 
         private void step(String title, Runnable fault) {

@@ -55,6 +55,7 @@ final class Conversation {
     private final DuplicateDetector duplicates;
     private final AlertEvents alerts;
     private final Counting counting;
+    private final ProbeCoordinator probes;
     private final Supplier<Masters> masters;
     private final Consumer<Session> welcomed;
 
@@ -67,6 +68,7 @@ final class Conversation {
             Room room,
             Mailbox mailbox,
             Counting counting,
+            ProbeCoordinator probes,
             Supplier<Masters> masters,
             Consumer<Session> welcomed) {
         this.welcomed = welcomed;
@@ -75,6 +77,7 @@ final class Conversation {
         this.duplicates = new DuplicateDetector(room);
         this.alerts = new AlertEvents(room);
         this.counting = counting;
+        this.probes = probes;
         this.masters = masters;
     }
 
@@ -94,6 +97,7 @@ final class Conversation {
             case ASK_FULL -> askFull(session, message.getAskFull());
             case RENEWAL -> renewals.asked(session, message.getRenewal());
             case HELD -> renewals.held(session, message.getHeld());
+            case PROBES -> probes.reported(session, message.getProbes());
             case MESSAGE_NOT_SET -> LOG.debug("node {} says something new", session.node());
         }
     }
@@ -153,6 +157,7 @@ final class Conversation {
         room.sessions().open(session).ifPresent(Conversation::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
         room.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
+        session.probes = register.getProbes();
         welcomed.accept(session);
         feed(session, feed -> feed.start(register.getAppliedHash()));
         ObservedNode before = ObservedNode.of(room.ports().store().view(), session.node());

@@ -76,6 +76,7 @@ public final class Dispatch implements Loop.Step, Reception {
     private final Counting counting;
     private final Offices offices;
     private final Trusts trusts;
+    private final ProbeCoordinator probes;
     private final List<Watch> watches = new ArrayList<>();
     private long now;
     private long judgeAt = Long.MIN_VALUE;
@@ -111,11 +112,13 @@ public final class Dispatch implements Loop.Step, Reception {
         this.counting = new Counting(room);
         this.offices = new Offices(room);
         this.trusts = new Trusts(room);
+        this.probes = new ProbeCoordinator(room);
         this.conversation =
                 new Conversation(
                         room,
                         mailbox,
                         counting,
+                        probes,
                         updates::masters,
                         session -> {
                             offices.tell(session);
@@ -218,6 +221,7 @@ public final class Dispatch implements Loop.Step, Reception {
             startOver();
         }
         judgeSilence();
+        probes.tick(nanos);
         room.reports().flush(nanos);
         room.ledger().flush(nanos);
         room.confirmations().begin(nanos);

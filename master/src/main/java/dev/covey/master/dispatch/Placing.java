@@ -78,6 +78,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
 
     private Placed inbound(Resource<InboundSpec, InboundStatus> inbound) {
         InboundSpec spec = inbound.spec();
+        String privateKey = opener.open(inbound.key().specRow(), spec.privateKey());
         InboundItem.Builder item =
                 InboundItem.newBuilder()
                         .setId(inbound.id())
@@ -87,11 +88,12 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                         .setMasqueradeHost(spec.site().host())
                         .setMasqueradePort(spec.site().port())
                         .setBlockTorrents(spec.blockTorrents())
-                        .setPrivateKey(opener.open(inbound.key().specRow(), spec.privateKey()))
                         .setEgress(
                                 EgressItem.newBuilder()
                                         .addAllAllowedNetworks(spec.allowedNetworks())
                                         .addAllNodes(nodeAddresses))
+                        .setPrivateKey(privateKey)
+                        .setProbeCredential(ProbeCoordinator.credential(privateKey))
                         .addAllShortIds(spec.shortIds())
                         .setRoute(spec.route());
         return new Placed(

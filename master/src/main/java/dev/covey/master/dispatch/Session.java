@@ -39,6 +39,9 @@ final class Session {
     /** Whether the agent's machine has one of the node's link addresses. */
     boolean hasNodeAddress;
 
+    /** Whether the agent answers probe requests. */
+    boolean probes;
+
     /** The alerts that the node reported last. */
     List<HostAlert> alerts = List.of();
 

@@ -71,14 +71,7 @@ final class Calm {
     /** Each worker serves what it should, to those who may, and to nobody else. */
     private void workers() {
         for (Machine machine : simulation.machines()) {
-            Map<String, Set<Long>> served =
-                    machine.core().served().entrySet().stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            Map.Entry::getKey,
-                                            gate ->
-                                                    new TreeSet<>(
-                                                            gate.getValue().users().keySet())));
+            Map<String, Set<Long>> served = machine.core().admitted();
             Map<String, Set<Long>> due =
                     store.list(Type.INBOUND).stream()
                             .filter(inbound -> inbound.spec().node().equals(machine.name()))

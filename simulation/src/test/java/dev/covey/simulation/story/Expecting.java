@@ -91,8 +91,8 @@ final class Expecting {
 
     private String served(String machine) {
         return all(
-                simulation.machine(machine).core().served().values().stream()
-                        .flatMap(inbound -> inbound.users().keySet().stream())
+                simulation.machine(machine).core().admitted().values().stream()
+                        .flatMap(users -> users.stream())
                         .distinct()
                         .map(simulation.names()::user));
     }

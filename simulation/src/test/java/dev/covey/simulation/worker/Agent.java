@@ -99,7 +99,8 @@ public final class Agent {
                         office,
                         Errands.NONE,
                         time,
-                        permits);
+                        permits,
+                        Optional.empty());
         this.session = new Session(dialer, book(roles.contains(Role.MASTER)), parts, this::removed);
         DesiredLog log = open(place -> new DesiredLog(place, desired), "desired");
         Drive.Driven talking = process.start("session", watched(session));

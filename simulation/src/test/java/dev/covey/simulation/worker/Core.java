@@ -58,9 +58,10 @@ public final class Core implements VpnDriver {
     }
 
     private String people(Collection<Long> numbers) {
-        return numbers.isEmpty()
+        List<Long> users = numbers.stream().filter(number -> number != PROBE_USER).toList();
+        return users.isEmpty()
                 ? "nobody"
-                : numbers.stream().map(names::user).sorted().collect(Collectors.joining(", "));
+                : users.stream().map(names::user).sorted().collect(Collectors.joining(", "));
     }
 
     /** The core dies, and what it had not told of what it carried is lost. */
@@ -106,6 +107,14 @@ public final class Core implements VpnDriver {
             carried.merge(user, bytes, Long::sum);
         }
         return through;
+    }
+
+    /** The users admitted at each inbound, without the probe user. */
+    public Map<String, Set<Long>> admitted() {
+        Map<String, Set<Long>> admitted = new TreeMap<>();
+        gates.forEach((id, gate) -> admitted.put(id, new TreeSet<>(gate.users().keySet())));
+        admitted.values().forEach(users -> users.remove(PROBE_USER));
+        return admitted;
     }
 
     /** Which of its lives it lives; empty while it is dead. */

@@ -1,5 +1,6 @@
 package dev.covey.agent.driver.xray;
 
+import dev.covey.agent.driver.VpnDriver;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +27,12 @@ record CounterName(Kind kind, String owner, boolean up) {
         return Optional.of(new CounterName(kind, parts.group(2), parts.group(3).equals("uplink")));
     }
 
-    /** The user number in the name of an online counter. */
+    /** The user number in the name of a counter; empty for the probe user. */
     static Optional<Long> user(String name) {
         Matcher parts = ONLINE.matcher(name);
-        return parts.matches() ? Optional.of(Long.parseLong(parts.group(1))) : Optional.empty();
+        return parts.matches()
+                ? Optional.of(Long.parseLong(parts.group(1)))
+                        .filter(user -> user != VpnDriver.PROBE_USER)
+                : Optional.empty();
     }
 }

@@ -59,6 +59,7 @@ final class VpnShapes {
                                                 InboundStatus.State.PENDING,
                                                 "Its worker has not reported it yet.",
                                                 0))));
+        shape.withObjectProperty("status").removeNulls();
         Optional<NodeFigures.InboundFigures> figures = live.telemetry().inbound(resource.id());
         shape.put("online", figures.map(NodeFigures.InboundFigures::online).orElse(0));
         shape.put(

@@ -53,6 +53,7 @@ public final class ClusterController implements Controller {
     public Set<String> inputs() {
         return Set.of(
                 Key.specPrefix(Kind.CLUSTER),
+                Key.statusPrefix(Kind.INBOUND),
                 Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE));
     }
@@ -89,10 +90,12 @@ public final class ClusterController implements Controller {
         warnings.addAll(Warnings.of(SaveRecord.of(glance), situation.time()));
         warnings.addAll(Warnings.of(OrderRecord.of(glance)));
         warnings.addAll(CertificateWarnings.all(situation.glance()));
+        InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
+        inbounds.warning().ifPresent(warnings::add);
         ClusterStatus now =
                 fullDisk(nodes, situation.glance())
                         .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
-                        .orElseGet(() -> judge(nodes, warnings));
+                        .orElseGet(() -> judge(nodes, inbounds, warnings));
         Draft draft = situation.draft();
         draft.status(cluster.key(), now);
         tell(situation, draft, cluster, now);
@@ -115,7 +118,9 @@ public final class ClusterController implements Controller {
     }
 
     private static ClusterStatus judge(
-            List<Resource<NodeSpec, NodeStatus>> nodes, List<String> warnings) {
+            List<Resource<NodeSpec, NodeStatus>> nodes,
+            InboundProblems inbounds,
+            List<String> warnings) {
         List<String> lost =
                 nodes.stream()
                         .filter(n -> is(n, NodeStatus.State.LOST))
@@ -129,6 +134,10 @@ public final class ClusterController implements Controller {
         }
         if (nodes.stream().noneMatch(n -> is(n, NodeStatus.State.READY))) {
             return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
+        }
+        Optional<String> withdrawn = inbounds.degradation();
+        if (withdrawn.isPresent()) {
+            return new ClusterStatus(State.DEGRADED, withdrawn.get(), warnings);
         }
         boolean clock = warnings.stream().anyMatch(Warnings::isClock);
         return clock

@@ -84,9 +84,13 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
         for (Resource<InboundSpec, InboundStatus> inbound : now.list(Type.INBOUND)) {
             String instance = inbound.meta().labels().get(Crew.LABEL);
             if (instance != null) {
+                // Replacing the instance would repair neither a firewall nor a masquerade site.
                 boolean serves =
                         inbound.status()
-                                .filter(s -> s.state() == InboundStatus.State.ACTIVE)
+                                .filter(
+                                        s ->
+                                                s.state() == InboundStatus.State.ACTIVE
+                                                        || s.withdrawnByProbes())
                                 .isPresent();
                 health.put(instance, serves ? Health.UP : Health.DOWN);
             }

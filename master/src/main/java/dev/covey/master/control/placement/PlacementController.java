@@ -1,10 +1,12 @@
 package dev.covey.master.control.placement;
 
 import dev.covey.master.rows.ObservedInbound;
+import dev.covey.master.rows.ProbeVerdict;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.InboundStatus.Reason;
 import dev.covey.model.InboundStatus.State;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -38,6 +40,7 @@ public final class PlacementController implements Controller {
         return Set.of(
                 Key.specPrefix(Kind.INBOUND),
                 ObservedInbound.PREFIX,
+                ProbeVerdict.PREFIX,
                 Key.statusPrefix(Kind.NODE),
                 Key.specPrefix(Kind.NODE));
     }
@@ -81,13 +84,19 @@ public final class PlacementController implements Controller {
     private static Plan plan(Resource<InboundSpec, InboundStatus> inbound, Situation situation) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
                 situation.resources().get(Type.NODE, inbound.spec().node());
-        InboundStatus now = judge(node, ObservedInbound.of(situation.view(), inbound.id()));
+        InboundStatus now =
+                judge(
+                        inbound.spec(),
+                        node,
+                        ObservedInbound.of(situation.view(), inbound.id()),
+                        ProbeVerdict.of(situation.view(), inbound.id()));
         Draft draft = situation.draft();
         draft.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
         if (changed && now.state() == State.FAILED) {
             tell(situation, draft, inbound, now);
         }
+        probeEvent(inbound, now).ifPresent(event -> situation.event(draft, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return Plan.of(draft, inbound.name() + " is " + Words.of(now.state()) + why);
     }
@@ -103,23 +112,79 @@ public final class PlacementController implements Controller {
                 new EventSpec(Severity.WARNING, "inbound_failed", inbound.key().toString(), text));
     }
 
+    /** A lost worker raises an alarm of its own, so its inbounds raise none. */
+    private static Optional<EventSpec> probeEvent(
+            Resource<InboundSpec, InboundStatus> inbound, InboundStatus now) {
+        boolean wasWithdrawn =
+                inbound.status().filter(InboundStatus::withdrawnByProbes).isPresent();
+        String subject = inbound.key().toString();
+        if (now.withdrawnByProbes() && !wasWithdrawn) {
+            String text =
+                    "Inbound '%s' is no longer offered to users. %s"
+                            .formatted(inbound.name(), now.why());
+            return Optional.of(new EventSpec(Severity.ALARM, "inbound_unreachable", subject, text));
+        }
+        if (wasWithdrawn && now.state() == State.ACTIVE) {
+            String text = "Inbound '%s' is active again.".formatted(inbound.name());
+            return Optional.of(new EventSpec(Severity.NOTICE, "inbound_recovered", subject, text));
+        }
+        return Optional.empty();
+    }
+
     private static InboundStatus judge(
-            Optional<Resource<NodeSpec, NodeStatus>> node, Optional<ObservedInbound> observed) {
+            InboundSpec spec,
+            Optional<Resource<NodeSpec, NodeStatus>> node,
+            Optional<ObservedInbound> observed,
+            ProbeVerdict verdict) {
         long seen = observed.map(ObservedInbound::generation).orElse(0L);
         if (node.isEmpty()) {
-            return new InboundStatus(State.UNAVAILABLE, "Its worker was removed.", seen);
+            return unavailable(Reason.SERVER_UNAVAILABLE, "Its worker was removed.", seen);
         }
         NodeStatus.State worker =
                 node.get().status().map(NodeStatus::state).orElse(NodeStatus.State.JOINING);
         if (worker == NodeStatus.State.LOST || worker == NodeStatus.State.REMOVED) {
-            return new InboundStatus(State.UNAVAILABLE, "Server unavailable.", seen);
+            return verdict == ProbeVerdict.SERVING_SILENTLY
+                    ? unavailable(
+                            Reason.NO_DATA,
+                            "No data from server: its agent is silent, but probes get through.",
+                            seen)
+                    : unavailable(Reason.SERVER_UNAVAILABLE, "Server unavailable.", seen);
         }
         if (observed.isEmpty()) {
             return new InboundStatus(State.PENDING, "Its worker has not taken it up yet.", 0);
         }
         return observed.get().active()
-                ? new InboundStatus(State.ACTIVE, "", seen)
+                ? probed(spec, verdict, seen)
                 : new InboundStatus(State.FAILED, reason(observed.get()), seen);
+    }
+
+    private static InboundStatus probed(InboundSpec spec, ProbeVerdict verdict, long seen) {
+        return switch (verdict) {
+            case HEALTHY, SERVING_SILENTLY -> new InboundStatus(State.ACTIVE, "", seen);
+            case SUSPECT ->
+                    new InboundStatus(
+                            State.ACTIVE,
+                            "Probes fail, but too few servers confirm it: check port %d."
+                                    .formatted(spec.port()),
+                            seen,
+                            Optional.of(Reason.SUSPECT));
+            case UNREACHABLE ->
+                    unavailable(
+                            Reason.UNREACHABLE,
+                            "Unreachable from your servers: check the firewall for port %d."
+                                    .formatted(spec.port()),
+                            seen);
+            case MASQUERADE_DOWN ->
+                    unavailable(
+                            Reason.MASQUERADE_DOWN,
+                            "Masquerade site unavailable: the worker gets no TLS 1.3 from %s."
+                                    .formatted(spec.masquerade()),
+                            seen);
+        };
+    }
+
+    private static InboundStatus unavailable(Reason reason, String why, long seen) {
+        return new InboundStatus(State.UNAVAILABLE, why, seen, Optional.of(reason));
     }
 
     private static String reason(ObservedInbound observed) {

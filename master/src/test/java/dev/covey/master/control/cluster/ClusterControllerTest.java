@@ -7,6 +7,7 @@ import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.Endpoint;
+import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -78,6 +79,25 @@ class ClusterControllerTest {
 
     private ClusterStatus status() {
         return bench.resources().need(Type.CLUSTER, "c").status().orElseThrow();
+    }
+
+    private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
+        bench.seed.status(
+                Kind.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
+        bench.settle();
+    }
+
+    @Test
+    void aWithdrawnInboundDegradesItAndASuspectOneIsAWarning() {
+        node("m1", NodeStatus.State.READY);
+        bench.seed.inbound("i1", "m1", "");
+        inbound(InboundStatus.State.UNAVAILABLE, InboundStatus.Reason.UNREACHABLE);
+        assertThat(status().state()).isEqualTo(State.DEGRADED);
+        assertThat(status().why()).isEqualTo("Inbound 'i1' is not offered to users. Cause.");
+        inbound(InboundStatus.State.ACTIVE, InboundStatus.Reason.SUSPECT);
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+        assertThat(status().warnings())
+                .containsExactly("Inbound 'i1' is possibly unreachable. Cause.");
     }
 
     @Test

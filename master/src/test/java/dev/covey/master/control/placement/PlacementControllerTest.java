@@ -3,6 +3,7 @@ package dev.covey.master.control.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.rows.ObservedInbound;
+import dev.covey.master.rows.ProbeVerdict;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InboundStatus.State;
 import dev.covey.model.Kind;
@@ -12,8 +13,10 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.store.Words;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,43 @@ class PlacementControllerTest {
         return bench.resources().need(Type.INBOUND, "i1").status().orElseThrow();
     }
 
+    private void verdict(ProbeVerdict verdict) {
+        Words.done(bench.store, verdict.change("i1"));
+        bench.settle();
+    }
+
+    @Test
+    void failingProbesWithdrawItWithOneAlarmUntilTheyPass() {
+        report(1, true, "");
+        verdict(ProbeVerdict.SUSPECT);
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+        verdict(ProbeVerdict.UNREACHABLE);
+        assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
+        assertThat(status().why()).startsWith("Unreachable from your servers");
+        bench.reign();
+        verdict(ProbeVerdict.MASQUERADE_DOWN);
+        assertThat(status().why()).contains("www.example.com");
+        verdict(ProbeVerdict.HEALTHY);
+        assertThat(status()).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+        assertThat(bench.resources().list(Type.EVENT))
+                .map(event -> event.spec().severity() + " " + event.spec().reason())
+                .containsExactlyInAnyOrder("ALARM inbound_unreachable", "NOTICE inbound_recovered");
+    }
+
+    @Test
+    void aLostWorkerThatStillServesShowsNoData() {
+        node(NodeStatus.State.LOST);
+        verdict(ProbeVerdict.SERVING_SILENTLY);
+        assertThat(status().why()).startsWith("No data from server");
+    }
+
+    @Test
+    void aStatusOfThePreviousVersionLoads() {
+        byte[] stored = Json.utf8("{\"state\":\"Active\",\"why\":\"\",\"observedGeneration\":1}");
+        assertThat(Json.read(stored, InboundStatus.class))
+                .isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+    }
+
     @Test
     void it_is_pending_until_its_worker_reports_and_then_active() {
         assertThat(status().state()).isEqualTo(State.PENDING);
@@ -65,7 +105,12 @@ class PlacementControllerTest {
         report(1, true, "");
         node(NodeStatus.State.LOST);
         assertThat(status())
-                .isEqualTo(new InboundStatus(State.UNAVAILABLE, "Server unavailable.", 1));
+                .isEqualTo(
+                        new InboundStatus(
+                                State.UNAVAILABLE,
+                                "Server unavailable.",
+                                1,
+                                Optional.of(InboundStatus.Reason.SERVER_UNAVAILABLE)));
 
         node(NodeStatus.State.READY);
         assertThat(status().state()).isEqualTo(State.ACTIVE);

@@ -1,0 +1,134 @@
+package dev.covey.master.dispatch;
+
+import dev.covey.master.probe.InboundProbeRound;
+import dev.covey.master.probe.ProbeHysteresis;
+import dev.covey.master.probe.ProbedInbound;
+import dev.covey.master.rows.ObservedInbound;
+import dev.covey.master.rows.ProbeVerdict;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Digest;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.View;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.ProbeReport;
+import dev.covey.wire.v1.ProbeTarget;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Runs rounds of probes over the agents' sessions and stores the verdicts. For one thread. */
+final class ProbeCoordinator {
+
+    /** Agents give up on a probe after 7 seconds and report with their next heartbeat. */
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Room room;
+    private final ProbeHysteresis hysteresis = new ProbeHysteresis();
+    private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of());
+    private long rounds;
+    private long nextRoundAt = Long.MIN_VALUE;
+
+    ProbeCoordinator(Room room) {
+        this.room = room;
+    }
+
+    /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
+    static String credential(String privateKey) {
+        ByteBuffer hash =
+                ByteBuffer.wrap(Digest.sha256(Json.utf8("covey probe user " + privateKey)));
+        return new UUID(hash.getLong(), hash.getLong()).toString();
+    }
+
+    void reported(Session session, ProbeReport report) {
+        round.record(session.node(), report);
+    }
+
+    /** Ends the current round and starts the next one, if that is due. */
+    void tick(long now) {
+        if (now < nextRoundAt) {
+            return;
+        }
+        nextRoundAt = now + INTERVAL.toNanos();
+        Resources resources = room.resources();
+        Map<String, ProbeVerdict> changed = hysteresis.advance(round);
+        changed.forEach((id, verdict) -> room.reports().write(verdict.change(id)));
+        for (Row row : resources.view().list(ProbeVerdict.PREFIX)) {
+            if (resources
+                    .get(Type.INBOUND, row.id())
+                    .filter(ProbeCoordinator::isEnabled)
+                    .isEmpty()) {
+                room.reports().write(new Change.Delete(row.key()));
+            }
+        }
+        Map<String, String> workers = workers();
+        round =
+                new InboundProbeRound(
+                        ++rounds,
+                        workers.isEmpty() ? List.of() : inbounds(resources, changed),
+                        workers);
+        for (Session session : room.sessions().open()) {
+            round.request(session.node())
+                    .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
+        }
+    }
+
+    private static boolean isEnabled(Resource<InboundSpec, InboundStatus> inbound) {
+        return !"off".equals(inbound.meta().labels().get("probes"));
+    }
+
+    private Map<String, String> workers() {
+        return room.sessions().open().stream()
+                .filter(session -> session.probes)
+                .flatMap(session -> room.member(session.node()).stream())
+                .filter(node -> node.spec().worker())
+                .collect(Collectors.toMap(Resource::id, node -> node.spec().publicAddress()));
+    }
+
+    private List<ProbedInbound> inbounds(Resources resources, Map<String, ProbeVerdict> changed) {
+        List<ProbedInbound> inbounds = new ArrayList<>();
+        View view = resources.view();
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+            String id = inbound.id();
+            if (isEnabled(inbound)
+                    && ObservedInbound.of(view, id).filter(ObservedInbound::active).isPresent()) {
+                ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
+                target(inbound)
+                        .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict))
+                        .ifPresent(inbounds::add);
+            }
+        }
+        return inbounds;
+    }
+
+    private Optional<ProbeTarget> target(Resource<InboundSpec, InboundStatus> inbound) {
+        InboundSpec spec = inbound.spec();
+        NodeSet.Thing assigned =
+                room.catalog().node(spec.node()).things().get(inbound.key().toString());
+        Optional<String> host = room.member(spec.node()).map(node -> node.spec().publicAddress());
+        if (assigned == null || host.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ProbeTarget.newBuilder()
+                        .setInbound(inbound.id())
+                        .setHost(host.get())
+                        .setPort(spec.port())
+                        .setMasqueradeHost(spec.site().host())
+                        .setMasqueradePort(spec.site().port())
+                        .setPublicKey(spec.publicKey())
+                        .setShortId(spec.shortIds().getFirst())
+                        .setCredential(assigned.item().getInbound().getProbeCredential())
+                        .build());
+    }
+}
