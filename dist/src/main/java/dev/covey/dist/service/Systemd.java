@@ -6,6 +6,7 @@ import dev.covey.pki.Digest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** A systemd unit. */
 final class Systemd implements Background {
@@ -49,6 +50,11 @@ final class Systemd implements Background {
     /** The unit of a node. */
     static String text(Path home, Path dataDirectory) throws IOException {
         String template = Files.readString(home.resolve("share").resolve("covey.service"));
+        if (Stream.of(home, dataDirectory)
+                .anyMatch(path -> path.startsWith("/tmp") || path.startsWith("/var/tmp"))) {
+            // A private /tmp would hide the program or its data from the service.
+            template = template.replace("PrivateTmp=yes", "PrivateTmp=no");
+        }
         return template.replace("@COVEY@", word(home.resolve("bin/covey")))
                 .replace("@DATA_DIR@", word(dataDirectory));
     }
