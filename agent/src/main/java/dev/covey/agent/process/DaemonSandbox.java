@@ -4,11 +4,13 @@ import dev.covey.pki.Digest;
 import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -54,16 +56,15 @@ final class DaemonSandbox {
 
     /** Gives the daemon access to its directory and returns the words that precede the program. */
     List<String> prepare(Path program) throws IOException {
-        Path run = directory.resolve("run");
+
         if (!DetachedCommand.works(join(UNSHARE, SETPRIV))) {
             // Typically a container. Another user could not pass through the data directory there.
             LOG.warn("unshare or setpriv does not work here: {} runs as root", program);
-            Files.setAttribute(run, "unix:uid", 0);
+            giveFilesTo(0);
             return DetachedCommand.works(SETPRIV) ? SETPRIV : List.of();
         }
         int uid = uid();
-        grantReading(directory, run, uid);
-        Files.setAttribute(run, "unix:uid", uid);
+        giveFilesTo(uid);
         List<String> newRoot =
                 List.of("/bin/sh", script().toString(), directory.toString(), program.toString());
         List<String> newUser = List.of("--reuid=" + uid, "--regid=" + uid, "--clear-groups");
@@ -74,22 +75,29 @@ final class DaemonSandbox {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    private static void grantReading(Path path, Path except, int gid) throws IOException {
-        boolean isDirectory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
-        if (path.equals(except)
-                || !(isDirectory || Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))) {
-            return;
-        }
-        Files.setAttribute(path, "unix:gid", gid);
-        Files.setPosixFilePermissions(
-                path, PosixFilePermissions.fromString(isDirectory ? "rwxr-x---" : "rw-r-----"));
-        if (isDirectory) {
-            try (Stream<Path> children = Files.list(path)) {
-                for (Path child : children.toList()) {
-                    grantReading(child, except, gid);
-                }
-            }
-        }
+    /** The read-only mount keeps the new owner from changing these files. */
+    private void giveFilesTo(int uid) throws IOException {
+        Path run = directory.resolve("run");
+        Files.walkFileTree(
+                directory,
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path path, BasicFileAttributes attributes) throws IOException {
+                        visitFile(path, attributes);
+                        // A running daemon could replace what is in there with links.
+                        return path.equals(run)
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)
+                            throws IOException {
+                        Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
     }
 
     private Path script() throws IOException {

@@ -5,6 +5,7 @@ set -eu
 directory=$1 program=$2
 shift 2
 root=$directory/root
+mkdir -p "$root"
 umask 022
 
 # expose PATH MODE: mounts a file or directory at the same path in the new root.
@@ -17,7 +18,6 @@ expose() {
     mount -n -o "bind,nosuid,$2" "$1" "$root$1"
 }
 
-mkdir -p "$root"
 mount -n -t tmpfs -o mode=755,size=1m sandbox "$root"
 for path in /usr /etc /bin /sbin /lib /lib64; do
     if [ -L "$path" ]; then

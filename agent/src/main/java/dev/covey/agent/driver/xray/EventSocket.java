@@ -19,7 +19,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,8 +62,8 @@ final class EventSocket implements AutoCloseable {
         Files.deleteIfExists(path);
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(path), MOST_CONNECTIONS);
-        // The core runs as another user. Nobody else can enter the directory.
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
+        // A running core has its own user, who owns the directory.
+        Files.setOwner(path, Files.getOwner(path.resolveSibling(".")));
         executor.execute(this::accept);
     }
 

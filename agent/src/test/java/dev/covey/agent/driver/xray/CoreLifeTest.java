@@ -115,7 +115,7 @@ final class CoreLifeTest extends CoreLab {
         driver.open(inbound, Map.of(1L, ONE));
         Path home = directory.resolve("core");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
-                .matches("rwx.-.---");
+                .isEqualTo("rwx------");
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file)).doesNotContain(ONE, keys.privateKey());
