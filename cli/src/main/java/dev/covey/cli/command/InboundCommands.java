@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** Inbounds: entry points into the VPN. */
 @Command(name = "inbound", description = "Inbounds: entry points into the VPN on workers.")
@@ -30,21 +31,11 @@ public final class InboundCommands {
                                 + " list; '' empties it.")
         @Nullable List<String> networks;
 
-        /** Returns the list, or null if the option is absent, and warns of what it opens. */
-        @Nullable List<String> withWarning(Connection connection) {
-            if (networks == null) {
-                return null;
-            }
-            List<String> given =
-                    networks.stream().map(String::strip).filter(each -> !each.isEmpty()).toList();
-            if (!given.isEmpty()) {
-                connection
-                        .output()
-                        .note(
-                                "Warning: every user of this inbound will reach %s on all ports, from behind your firewall."
-                                        .formatted(String.join(", ", given)));
-            }
-            return given;
+        /** Returns the list, or null if the option is absent. */
+        @Nullable List<String> given() {
+            return networks == null
+                    ? null
+                    : networks.stream().map(String::strip).filter(each -> !each.isEmpty()).toList();
         }
     }
 
@@ -116,8 +107,9 @@ public final class InboundCommands {
                         "blockTorrents",
                         blockTorrents,
                         "allowedNetworks",
-                        allowList.withWarning(connection));
+                        allowList.given());
         var made = connection.client().post(Api.of(ALL) + forced(force), body).json();
+        explain(connection, body, false);
         connection
                 .output()
                 .done(
@@ -177,18 +169,14 @@ public final class InboundCommands {
                         "blockTorrents",
                         blockTorrents,
                         "allowedNetworks",
-                        allowList.withWarning(connection));
-        if (port != null || masquerade != null) {
-            connection.output().note(REFRESH_NOTE);
-        }
+                        allowList.given());
+
         if (probes != null) {
             body.putObject("labels").put("probes", probes ? null : "off");
         }
-        connection
-                .output()
-                .done(
-                        connection.client().patch(Api.of(ALL, name) + forced(force), body).json(),
-                        "Inbound '" + name + "' is changed.");
+        var changed = connection.client().patch(Api.of(ALL, name) + forced(force), body).json();
+        explain(connection, body, port != null || masquerade != null);
+        connection.output().done(changed, "Inbound '" + name + "' is changed.");
     }
 
     @Command(name = "delete", description = "Deletes an inbound.")
@@ -211,5 +199,19 @@ public final class InboundCommands {
 
     private static String forced(boolean force) {
         return force ? "?force=true" : "";
+    }
+
+    /** Tells the operator what an accepted request means for users. */
+    private static void explain(Connection connection, JsonNode request, boolean linkChanged) {
+        if (!request.path("allowedNetworks").isEmpty()) {
+            connection
+                    .output()
+                    .note(
+                            "Warning: every user of this inbound can now reach %s on all ports, from behind your firewall."
+                                    .formatted(Cells.text(request.path("allowedNetworks"))));
+        }
+        if (linkChanged) {
+            connection.output().note(REFRESH_NOTE);
+        }
     }
 }
