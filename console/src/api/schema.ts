@@ -366,6 +366,7 @@ export interface Inbound {
   port: number;
   masquerade: string;
   blockTorrents: boolean;
+  allowedNetworks: string[];
   publicKey: string;
   shortIds: string[];
   status: {

@@ -38,7 +38,7 @@ record EgressRuleset(
             }
             chain output {
               type route hook output priority -150;
-              meta skuid %d jump classify
+              meta skuid $uid jump classify
             }
             """;
 
@@ -70,7 +70,8 @@ record EgressRuleset(
                 new StringBuilder(
                         "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n"
                                 .formatted(tableName(uid)));
-        text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.formatted(uid));
+        text.append(bothFamilies(HANDSHAKE_SETS))
+                .append(CHAINS.replace("$uid", Integer.toString(uid)));
         text.append(
                 chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
         text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));

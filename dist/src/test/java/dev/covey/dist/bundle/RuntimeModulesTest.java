@@ -64,7 +64,7 @@ final class RuntimeModulesTest {
         while (target.find()) {
             modules.add(target.group(1));
         }
-        assertThat(modules).as(out.toString()).contains("java.base", "jdk.httpserver");
+        assertThat(modules).as(out.toString()).contains("java.base", "java.net.http");
         modules.removeAll(LEFT_OUT);
         return modules;
     }
