@@ -31,7 +31,8 @@ public record ContentionReader(Path proc) {
     public record CpuTicks(long used, long stolen) {
         /** Returns the time stolen for each unit of time used since an earlier reading. */
         public double stealRatioSince(CpuTicks before) {
-            return Math.max(0.0, stolen - before.stolen) / Math.max(1, used - before.used);
+            return Math.max(0.0, (double) (stolen - before.stolen))
+                    / Math.max(1, used - before.used);
         }
     }
 

@@ -17,11 +17,6 @@ final class InstancesTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
 
-    /** Lists id, session and name of the host's processes that containers depend on. */
-    private static final String HELPERS =
-            "ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
-                + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}' covey-%s)";
-
     private static final long MKNOD_AND_NET_RAW = (1L << 27) | (1L << 13);
 
     /** Gives the window another size once something runs in it. */
@@ -282,8 +277,13 @@ final class InstancesTest {
         private Running containersSurvive(Running agent) {
 
             String helpers =
-                    HELPERS.formatted(
-                            Machines.asked(master, "instances/left").path("id").asString(""));
+                    ("ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
+                         + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}'"
+                         + " covey-%s)")
+                            .formatted(
+                                    Machines.asked(master, "instances/left")
+                                            .path("id")
+                                            .asString(""));
             String before = one.run(helpers);
             String session = one.run("ps -o sid= -p $(pgrep --ns $$ --nslist net -o java)").strip();
             assertThat(before).contains("podman", "conmon").doesNotContain(" " + session + " ");

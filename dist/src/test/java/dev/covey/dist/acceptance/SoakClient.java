@@ -47,7 +47,7 @@ public final class SoakClient {
         for (int i = 0; i < 4; i++) {
             repeat("keep-alive", 200, client -> client.http("/version", "keep-alive"));
             repeat("close", 200, client -> client.http("/version", "close"));
-            repeat("slow", 100 * i, client -> client.http("/cgi-bin/slow", "close"));
+            repeat("slow", 100L * i, client -> client.http("/cgi-bin/slow", "close"));
         }
         Map.of("sing-box", 2080, "xray", 10808)
                 .forEach(

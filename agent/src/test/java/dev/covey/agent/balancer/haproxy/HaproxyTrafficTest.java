@@ -173,12 +173,14 @@ final class HaproxyTrafficTest {
     @Test
     void onlyTrustedProxiesMaySendForwardedHeaders() throws Exception {
         String forged =
-                "X-Forwarded-For: evil\r\n"
-                        + "X-FORWARDED-PROTO: evil\r\n"
-                        + "X_Forwarded_For: evil\r\n"
-                        + "X-Forwarded-Prefix: evil\r\n"
-                        + "Forwarded: for=evil\r\n"
-                        + "X-Real-IP: evil\r\n";
+"""
+X-Forwarded-For: evil\r
+X-FORWARDED-PROTO: evil\r
+X_Forwarded_For: evil\r
+X-Forwarded-Prefix: evil\r
+Forwarded: for=evil\r
+X-Real-IP: evil\r
+""";
         balancer.addTrustedProxies("127.0.0.2/31");
         awaitMembers();
         post("/", forged);

@@ -57,7 +57,7 @@ public final class RelayCertificateOrder {
     }
 
     private static boolean isSame(String one, String other) {
-        return IpAddress.is(one) && IpAddress.is(other)
+        return (IpAddress.is(one) && IpAddress.is(other))
                 ? IpAddress.read("host", one).equals(IpAddress.read("host", other))
                 : one.equalsIgnoreCase(other);
     }

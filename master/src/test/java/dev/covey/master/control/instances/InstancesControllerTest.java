@@ -17,6 +17,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Role;
 import dev.covey.model.Setting;
 import dev.covey.model.Type;
+import dev.covey.model.json.Words;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.store.Change;
@@ -275,7 +276,7 @@ final class InstancesControllerTest {
         String[] workers = {"u", "v", "w", "x", "y", "z"};
         List.of(workers).forEach(this::worker);
         for (InstanceClass kind : InstanceClass.values()) {
-            String id = "i" + kind.ordinal();
+            String id = "i" + Words.of(kind);
             instance(id, kind);
             List<String> tried = new ArrayList<>();
             while (tried.size() < workers.length) {
