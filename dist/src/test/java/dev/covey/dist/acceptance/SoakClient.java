@@ -20,8 +20,8 @@ import jdk.net.ExtendedSocketOptions;
 
 /**
  * The traffic of the soak. It uses plain sockets, so no library hides a failure behind a retry. It
- * prints one line for each request, {@code KIND ok} or {@code KIND failed ...}, and runs until the
- * file {@code /root/stop} exists.
+ * prints one line for each request, {@code KIND ok} or {@code KIND START_NANOS failed ...}, and
+ * runs until the file {@code /root/stop} exists.
  */
 public final class SoakClient {
     /** The addresses of the load balancers that the cluster offers, as DNS would give them. */
@@ -71,14 +71,20 @@ public final class SoakClient {
 
     private boolean attempt(String kind, Exchange exchange) {
         received.setLength(0);
+        long begun = System.nanoTime();
         try {
             exchange.run(this);
             System.out.println(kind + " ok");
             return true;
         } catch (IOException e) {
             System.out.println(
-                    "%s failed via <%s> %s: %s"
-                            .formatted(kind, peer, e, received.toString().replaceAll("\\s+", " ")));
+                    "%s %d failed via <%s> %s: %s"
+                            .formatted(
+                                    kind,
+                                    begun,
+                                    peer,
+                                    e,
+                                    received.toString().replaceAll("\\s+", " ")));
             return false;
         }
     }

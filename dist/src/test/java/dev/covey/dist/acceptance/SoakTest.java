@@ -69,7 +69,7 @@ final class SoakTest {
                                 "cut"));
         private final List<String> failures = new ArrayList<>();
         private int reported;
-        private boolean powerLost;
+        private long powerBackNanos = Long.MIN_VALUE;
 
         Run(SoakCluster cluster, Running traffic) {
             this.cluster = cluster;
@@ -87,7 +87,6 @@ final class SoakTest {
                 round(round % 2 == 1 ? "green" : "blue");
                 if (rounds > 1) {
                     step("worker returns, instances spread", this::powerOn);
-                    powerLost = false;
                 }
             }
             step("downloads finish", this::finish);
@@ -144,12 +143,19 @@ final class SoakTest {
 
         private void powerOff() {
             until("it has an instance", () -> hasInstance(victim));
-            powerLost = true;
+            powerBackNanos = Long.MAX_VALUE;
             victim.powerOff();
             until("its instances are replaced", () -> !hasInstance(victim) && hasSize(3));
         }
 
         private void powerOn() {
+            until(
+                    "its balancer is withdrawn",
+                    () ->
+                            !cluster.client
+                                    .run("cat " + SoakClient.BALANCERS)
+                                    .contains(victim.address()));
+            powerBackNanos = System.nanoTime();
             cluster.powerOn(victim);
             until("instances are spread again", () -> hasInstance(victim) && hasSize(3));
         }
@@ -179,12 +185,7 @@ final class SoakTest {
             reported = end;
             List<String> failed = lines.stream().filter(line -> !line.endsWith(" ok")).toList();
             List<String> unexcused =
-                    failed.stream()
-                            .filter(
-                                    line ->
-                                            !(powerLost
-                                                    && line.contains("<" + victim.address() + ">")))
-                            .toList();
+                    failed.stream().filter(line -> !wasOnDeadWorker(line)).toList();
             unexcused.forEach(line -> failures.add(title + ": " + line));
             table.append(
                     ROW.formatted(
@@ -195,6 +196,12 @@ final class SoakTest {
                             failed.size() - unexcused.size(),
                             vpn(lines),
                             vpn(unexcused)));
+        }
+
+        /** The client's monotonic clock is the same as this one. */
+        private boolean wasOnDeadWorker(String failure) {
+            return failure.contains("<" + victim.address() + ">")
+                    && Long.parseLong(failure.split(" ")[1]) < powerBackNanos;
         }
 
         private static long vpn(List<String> lines) {
