@@ -54,9 +54,9 @@ test("every page passes axe in both themes and fits a phone", async ({ page, ent
 
 test("machines that ask to join pass axe in both themes", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
-  await choose(page, "Lets in", "Up to 5 machines");
-  await page.getByRole("switch", { name: "Ask me before a machine is let in" }).click();
-  await page.getByRole("button", { name: "Make the command" }).click();
+  await choose(page, "Uses", "Up to 5 machines");
+  await page.getByRole("switch", { name: "Require approval for each machine" }).click();
+  await page.getByRole("button", { name: "Create command" }).click();
   await page.getByRole("button", { name: "Reject Machine at 192.0.2.211" }).click();
   await expect(page.getByText("Rejected by admin.")).toBeVisible();
   await checkThemes(page, "dialog");
@@ -104,7 +104,7 @@ test("the keyboard alone walks from the log-in to a changed user", async ({ page
   const name = page.getByRole("button", { name: "amelie.laurent", exact: true });
   await expect(name).toBeVisible();
   await page.keyboard.press("Tab");
-  await expect(page.getByRole("link", { name: "Skip to the page" })).toBeFocused();
+  await expect(page.getByRole("link", { name: "Skip to content" })).toBeFocused();
   await page.keyboard.press("Enter");
   for (let i = 0; i < 30 && !(await name.evaluate((e) => e === document.activeElement)); i += 1) {
     await page.keyboard.press("Tab");

@@ -42,7 +42,7 @@ test("a running operation survives a reload of the page and can be cancelled", a
 test("a join command is made and who comes with it appears", async ({ page, enter, bend }) => {
   await bend({ paused: true });
   await enter("/clusters/self?dialog=join");
-  await page.getByRole("button", { name: "Make the command" }).click();
+  await page.getByRole("button", { name: "Create command" }).click();
   const dialog = dialogOf(page);
   await expect(dialog.getByText(/echo covey1-.* install\.sh join - --service/)).toBeVisible();
   await expect(dialog.getByText("Waiting for the worker…")).toBeVisible();

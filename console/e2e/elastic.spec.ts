@@ -7,10 +7,10 @@ test("an elastic cluster is made, gets another image, and is deleted", async ({ 
   const web = page.getByRole("article").filter({ hasText: "web" });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name").fill("web");
-  await page.getByLabel("Port of the workers").fill("0");
+  await page.getByLabel("Load balancer port").fill("0");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText("a number from 1 to 65535");
-  await page.getByLabel("Port of the workers").fill("8000");
+  await page.getByLabel("Load balancer port").fill("8000");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText("The instances answer");
   await page.getByRole("button", { name: "Close" }).click();

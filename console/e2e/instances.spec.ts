@@ -6,10 +6,10 @@ test("an instance is made, stopped and deleted", async ({ page, enter }) => {
   await expect(page.getByText("No instance yet")).toBeVisible();
   await page.getByRole("button", { name: "New instance" }).first().click();
   await page.getByLabel("Name").fill("blog");
-  await page.getByLabel("Port of the worker").fill("8080");
+  await page.getByLabel("Worker port").fill("8080");
   await page.getByRole("button", { name: "Create instance" }).click();
   await expect(dialogOf(page)).toContainText("A number from 1 to 65535.");
-  await page.getByLabel("leads to its port").fill("80");
+  await page.getByLabel("Instance port").fill("80");
   await page.getByRole("button", { name: "Create instance" }).click();
   await expect(blog).toContainText("Running");
   await expect(blog).toContainText("8080 → 80");

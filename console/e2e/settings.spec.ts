@@ -4,7 +4,7 @@ test("a token is shown once, then only its name", async ({ page, enter }) => {
   await enter("/settings/tokens");
   await page.getByRole("button", { name: "New token" }).click();
   await page.getByLabel("Name").fill("backup");
-  await page.getByRole("button", { name: "Make token" }).click();
+  await page.getByRole("button", { name: "Create token" }).click();
   await expect(page.getByText(/^cvt_/)).toBeVisible();
   await page.getByRole("button", { name: "I have it" }).click();
   await expect(page.getByText(/^cvt_/)).toHaveCount(0);

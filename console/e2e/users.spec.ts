@@ -46,7 +46,7 @@ test("searching, filtering and sorting are in the address line", async ({ page, 
   );
   await page.getByLabel("Search users").fill("nobody at all");
   await page.getByRole("button", { name: /^Expired/ }).click();
-  await expect(page.getByText("No user fits")).toBeVisible();
+  await expect(page.getByText("No users match")).toBeVisible();
   await page.getByRole("button", { name: "Show all" }).click();
   await expect(page).not.toHaveURL(/q=|state=/);
   await expect(page.getByRole("row")).toHaveCount(41);

@@ -184,7 +184,7 @@ test("a viewer sees everything, changes nothing, and is told why", async () => {
 
   await logIn(VIEWER.name, first);
   await expect(page.getByRole("heading", { name: "Choose a password" })).toBeVisible();
-  await page.getByLabel("Present password").fill(first);
+  await page.getByLabel("Current password").fill(first);
   await page.getByLabel("New password", { exact: true }).fill(VIEWER.own);
   await page.getByLabel("New password again").fill(VIEWER.own);
   await page.getByRole("button", { name: "Change password" }).click();

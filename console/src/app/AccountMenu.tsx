@@ -12,7 +12,7 @@ import { type Theme, useTheme } from "./theme";
 const THEMES: readonly { theme: Theme; label: string; icon: typeof Sun }[] = [
   { theme: "light", label: "Light", icon: Sun },
   { theme: "dark", label: "Dark", icon: Moon },
-  { theme: "system", label: "As the system", icon: Monitor },
+  { theme: "system", label: "System", icon: Monitor },
 ];
 
 /** Who is signed in; the look of the page; the way out. */
@@ -37,7 +37,7 @@ export function AccountMenu() {
         </button>
       }
     >
-      <MenuGroup label="Look">
+      <MenuGroup label="Theme">
         {THEMES.map(({ theme: each, label, icon: Icon }) => (
           <MenuItem key={each} icon={<Icon size={14} />} onSelect={() => setTheme(each)}>
             {label}

@@ -199,7 +199,7 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
         submit="Delete instance"
         path={paths.instance(item.id)}
       >
-        <p>It stops at once, and all that is on its disk is gone.</p>
+        <p>The instance stops immediately and its disk is deleted.</p>
       </RemoveDialog>
     );
   }
@@ -211,8 +211,8 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
       path={paths.user(item.id)}
     >
       <p>
-        The user is cut off at once and the subscription link stops working. What was used is kept
-        in the totals only.
+        The user is disconnected immediately and the subscription link stops working. Their usage
+        remains only in the totals.
       </p>
     </RemoveDialog>
   );

@@ -33,7 +33,7 @@ export function Pages() {
       <Route
         path="*"
         element={
-          <Empty title="There is no such page" action={<FleetLink>Go to the fleet</FleetLink>}>
+          <Empty title="Page not found" action={<FleetLink>Go to the fleet</FleetLink>}>
             The address may be mistyped, or what it named has been removed.
           </Empty>
         }

@@ -19,7 +19,7 @@ export function Shell() {
   return (
     <div className={styles["shell"]}>
       <a href="#page" className={styles["skip"]}>
-        Skip to the page
+        Skip to content
       </a>
       <div className={styles["side"]}>
         <Sidebar />

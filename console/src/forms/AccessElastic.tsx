@@ -40,7 +40,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   return (
     <FormDialog
       title={`Network and keys of ${item.name}`}
-      description="Instances that run are replaced for another network or key, one after the other."
+      description="Changing the network or key replaces running instances one at a time."
       submit="Save"
       action={action}
       fields={["backendNetwork", "keypair", "bastionImage"]}

@@ -22,7 +22,7 @@ export function AccessFields(props: {
         label="Private network"
         hint={lacksNetwork ? MAKE : undefined}
         value={fields.backendNetwork}
-        choices={[{ value: "", label: cloud === "" ? "None" : "Its usual one" }, ...networks]}
+        choices={[{ value: "", label: cloud === "" ? "None" : "The cloud's default" }, ...networks]}
         onChange={set("backendNetwork")}
         error={fieldError(problem, "backendNetwork")}
       />

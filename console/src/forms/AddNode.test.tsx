@@ -8,9 +8,9 @@ const asking = (page: Page, name: string) =>
     .filter({ hasText: name });
 
 async function make(page: Page, uses: string): Promise<void> {
-  await choose(page, "Lets in", uses);
-  await page.getByRole("switch", { name: "Ask me before a machine is let in" }).click();
-  await page.getByRole("button", { name: "Make the command" }).click();
+  await choose(page, "Uses", uses);
+  await page.getByRole("switch", { name: "Require approval for each machine" }).click();
+  await page.getByRole("button", { name: "Create command" }).click();
 }
 
 /** Revokes every join string as another client would. */
@@ -25,8 +25,8 @@ async function revokeAll(api: Fetch): Promise<void> {
 
 test("a machine waits, is compared by its key, approved, and arrives", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
-  await page.getByLabel("Network it must come from").fill("192.0.2.0/24");
-  await make(page, "One machine");
+  await page.getByLabel("Allowed source network").fill("192.0.2.0/24");
+  await make(page, "1 machine");
   const dialog = dialogOf(page);
   await expect(dialog).toContainText("From 192.0.2.0/24 only.");
   await expect(dialog.getByText("Waiting for the worker to ask to be let in…")).toBeVisible();
@@ -35,7 +35,7 @@ test("a machine waits, is compared by its key, approved, and arrives", async ({ 
   await expect(machine.getByText(/^([0-9a-f]{4} ){4}[0-9a-f]{4}$/)).toBeVisible();
   await dialog.getByRole("button", { name: "Approve node-9" }).click();
   await expect(machine).toContainText("Approved by admin.");
-  const come = dialog.getByRole("list", { name: "Nodes that have come" });
+  const come = dialog.getByRole("list", { name: "Joined nodes" });
   await expect(come).toContainText("Joining");
   await expect(machine).toHaveCount(0);
   await expect(come).toContainText("Ready");
@@ -50,11 +50,11 @@ test("a witness is offered with what it is for, and comes as one", async ({ page
   await page.getByRole("combobox", { name: "Role" }).click();
   await expect(page.getByRole("option", { name: /^Witness/ })).toContainText("Only votes");
   await page.getByRole("option", { name: /^Witness/ }).click();
-  await make(page, "One machine");
+  await make(page, "1 machine");
   const dialog = dialogOf(page);
   await expect(asking(page, "node-9")).toContainText("Witness, asks from");
   await dialog.getByRole("button", { name: "Approve node-9" }).click();
-  const come = dialog.getByRole("list", { name: "Nodes that have come" });
+  const come = dialog.getByRole("list", { name: "Joined nodes" });
   await expect(come).toContainText("Ready");
 });
 
@@ -66,7 +66,7 @@ test("of two machines one is rejected and does not arrive", async ({ page, enter
   await dialog.getByRole("button", { name: "Reject Machine at 192.0.2.211" }).click();
   await expect(nameless).toContainText("Rejected by admin. Its join command ends");
   await dialog.getByRole("button", { name: "Approve node-9" }).click();
-  const come = dialog.getByRole("list", { name: "Nodes that have come" });
+  const come = dialog.getByRole("list", { name: "Joined nodes" });
   await expect(come.getByRole("listitem")).toHaveText(/node-9.*Ready/);
   await expect(nameless.getByRole("button")).toHaveCount(0);
 });
@@ -92,18 +92,18 @@ test("who waits is seen on the fleet page and decided in the settings", async ({
 
 test("a network that is none is refused beside its field", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
-  const network = page.getByLabel("Network it must come from");
+  const network = page.getByLabel("Allowed source network");
   await network.fill("the office");
-  await page.getByRole("button", { name: "Make the command" }).click();
+  await page.getByRole("button", { name: "Create command" }).click();
   await expect(network).toHaveAccessibleDescription(/an address range such as 10\.0\.0\.0\/8/);
   await network.fill("10.77.0.0/24");
-  await page.getByRole("button", { name: "Make the command" }).click();
+  await page.getByRole("button", { name: "Create command" }).click();
   await expect(dialogOf(page)).toContainText("From 10.77.0.0/24 only.");
 });
 
 test("a refused decision is told beside its machine", async ({ page, enter, bend }) => {
   await enter("/clusters/self?dialog=join");
-  await make(page, "One machine");
+  await make(page, "1 machine");
   await bend({
     fault: {
       method: "POST",
@@ -124,7 +124,7 @@ test("a refused decision is told beside its machine", async ({ page, enter, bend
 
 test("a line is revoked in the settings", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
-  await make(page, "One machine");
+  await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
   await page.goto("/settings/join-strings");
   await page.getByRole("button", { name: "Revoke" }).click();
@@ -133,7 +133,7 @@ test("a line is revoked in the settings", async ({ page, enter }) => {
 
 test("a line that is revoked meanwhile says so", async ({ page, enter, network }) => {
   await enter("/clusters/self?dialog=join");
-  await make(page, "One machine");
+  await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
   await revokeAll(network.api);
   await expect(dialogOf(page)).toContainText("This line is revoked");
@@ -146,7 +146,7 @@ test("what is revoked while the page is cut off is told when it is back", async 
   bend,
 }) => {
   await enter("/clusters/self?dialog=join");
-  await make(page, "One machine");
+  await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
   await bend({ noStreams: true });
   await revokeAll(network.api);
@@ -160,7 +160,7 @@ test("without quorum nothing is decided, and the button says why", async ({
   bend,
 }) => {
   await enter("/clusters/self?dialog=join");
-  await make(page, "One machine");
+  await make(page, "1 machine");
   const approve = dialogOf(page).getByRole("button", { name: "Approve node-9" });
   await expect(approve).toBeVisible();
   await bend({ stale: 5 });

@@ -20,7 +20,7 @@ const HOURS = [
 ] as const;
 
 const USES = [
-  { value: "1", label: "One machine" },
+  { value: "1", label: "1 machine" },
   { value: "5", label: "Up to 5 machines" },
   { value: "25", label: "Up to 25 machines" },
 ] as const;
@@ -58,8 +58,8 @@ export default function AddNode(props: { onClose(): void }) {
   return (
     <FormDialog
       title="Add a node"
-      description="Makes one line that you paste on the machine itself. No SSH from here is needed."
-      submit="Make the command"
+      description="Creates a command to paste on the new machine. No SSH access is needed."
+      submit="Create command"
       action={action}
       fields={["role", "ttlSeconds", "uses", "cidr"]}
       onSubmit={() =>
@@ -82,14 +82,14 @@ export default function AddNode(props: { onClose(): void }) {
       />
       <FieldRow>
         <SelectField
-          label="Works for"
+          label="Expires after"
           value={fields.ttl}
           choices={HOURS}
           onChange={set("ttl")}
           error={fieldError(action.problem, "ttlSeconds")}
         />
         <SelectField
-          label="Lets in"
+          label="Uses"
           value={fields.uses}
           choices={USES}
           onChange={set("uses")}
@@ -97,25 +97,24 @@ export default function AddNode(props: { onClose(): void }) {
         />
       </FieldRow>
       <TextField
-        label="Network it must come from"
+        label="Allowed source network"
         optional
         mono
         autoCapitalize="none"
         placeholder="10.0.0.0/8"
-        hint="Empty lets it come from anywhere."
+        hint="Leave empty to allow any address."
         value={fields.cidr}
         onChange={set("cidr")}
         error={fieldError(action.problem, "cidr")}
       />
       <Switch
-        label="Ask me before a machine is let in"
+        label="Require approval for each machine"
         hint="It waits until an administrator has compared its key and approves it."
         checked={fields.approval}
         onChange={set("approval")}
       />
       <Notice tone="info">
-        The line carries a secret that lets a machine in. It is shown once, and can be revoked under
-        Settings.
+        The command contains a secret. It is shown once, and you can revoke it under Settings.
       </Notice>
     </FormDialog>
   );

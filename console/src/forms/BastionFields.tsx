@@ -24,7 +24,7 @@ export function BastionFields(props: {
     <>
       <Switch
         label="Bastion"
-        hint={reason ?? "One more instance, which leads into their network by SSH."}
+        hint={reason ?? "An extra instance that gives SSH access to the private network."}
         checked={on}
         onChange={props.onWish}
         disabled={reason !== undefined}
@@ -34,7 +34,7 @@ export function BastionFields(props: {
           label="Image of the bastion"
           hint="It must have OpenSSH."
           value={props.image}
-          choices={[{ value: "", label: "The same as theirs" }, ...images]}
+          choices={[{ value: "", label: "Same as the instances" }, ...images]}
           onChange={props.onImage}
           error={fieldError(problem, "bastionImage")}
         />

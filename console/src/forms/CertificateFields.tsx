@@ -27,7 +27,7 @@ export function CertificateFields(props: {
           label="E-mail"
           type="email"
           optional
-          hint="Whom Let's Encrypt may write to."
+          hint="Contact address for Let's Encrypt."
           value={fields.email}
           onChange={set("email")}
           error={fieldError(problem, "email")}
@@ -51,7 +51,7 @@ export function CertificateFields(props: {
     <>
       <TextArea
         label="Certificate"
-        hint="In PEM, with those in between."
+        hint="PEM format, including intermediate certificates."
         placeholder="-----BEGIN CERTIFICATE-----"
         mono
         value={fields.certificate}
@@ -60,7 +60,7 @@ export function CertificateFields(props: {
       />
       <TextArea
         label="Its key"
-        hint="In PEM, without a passphrase. Nobody is shown it again."
+        hint="PEM format, without a passphrase. It is never shown again."
         placeholder="-----BEGIN PRIVATE KEY-----"
         mono
         value={fields.key}

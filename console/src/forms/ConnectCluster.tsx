@@ -3,9 +3,8 @@ import { Connect, type Purpose } from "./ConnectServer";
 
 const CLUSTER: Purpose = {
   title: "New cluster on a server",
-  description:
-    "Covey installs itself there over SSH and founds a cluster of its own, which is shown here.",
-  submit: "Found it",
+  description: "Covey installs itself over SSH, creates a separate cluster and links it here.",
+  submit: "Create cluster",
   path: paths.clusters,
   cluster: true,
 };

@@ -66,7 +66,7 @@ export function ConnectFields(props: {
         <TextField
           label="Name"
           optional={!cluster}
-          hint={cluster ? "Of the new cluster." : "Else the server's own host name."}
+          hint={cluster ? "Name of the new cluster." : "Defaults to the server's host name."}
           value={values.name}
           onChange={set("name")}
           error={fieldError(problem, "name")}

@@ -70,7 +70,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
       </FieldRow>
       <TextField
         label="Public address"
-        hint="What users and other nodes dial. It stands in every user's link."
+        hint="The address that users and other nodes connect to. It appears in users' links."
         mono
         value={fields.publicAddress}
         onChange={set("publicAddress")}
@@ -78,7 +78,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
       />
       <TextField
         label="Load coefficient"
-        hint="Traffic through this server counts so many times against users' limits."
+        hint="Multiplies this server's traffic when it is counted against users' limits."
         inputMode="decimal"
         value={fields.coefficient}
         onChange={set("coefficient")}
@@ -88,7 +88,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
         <TextField
           label="Stands in for a master lost for"
           optional
-          hint="After so long this worker becomes a master in its place, for example 10m."
+          hint="This worker replaces a master that has been lost for this long, such as 10m."
           value={fields.standIn}
           onChange={set("standIn")}
           error={spanError ?? fieldError(problem, "standInSeconds")}

@@ -49,7 +49,7 @@ export default function ElasticDomains(props: { item: Cluster; onClose(): void }
   return (
     <FormDialog
       title={`Domains of ${name}`}
-      description="Names under which it is reached by TLS."
+      description="Domain names that the cluster serves over TLS."
       submit="Add domain"
       action={action}
       fields={["name", ...(ordered ? ["agree", "email"] : ["certificate", "key"])]}
@@ -61,7 +61,7 @@ export default function ElasticDomains(props: { item: Cluster; onClose(): void }
       <TextField
         label="Name"
         placeholder="www.example.org"
-        hint={`Have it lead to ${elastic?.balancers.map((each) => each.address).join(" and ")}.`}
+        hint={`Point it at ${elastic?.balancers.map((each) => each.address).join(" and ")}.`}
         value={fields.name}
         onChange={set("name")}
         error={fieldError(problem, "name")}
@@ -73,10 +73,10 @@ export default function ElasticDomains(props: { item: Cluster; onClose(): void }
           {
             value: "service",
             label: "Get a certificate",
-            hint: "From Let's Encrypt. It is renewed by itself.",
+            hint: "From Let's Encrypt, renewed automatically.",
             reason: asks ? undefined : "This needs HTTP on port 80 of the workers.",
           },
-          { value: "own", label: "I have one", hint: "Bring the next one in time." },
+          { value: "own", label: "I have one", hint: "You must renew it yourself." },
         ]}
         onChange={set("from")}
       />

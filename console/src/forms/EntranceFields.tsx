@@ -23,14 +23,14 @@ export function EntranceFields(props: Props<Entrance>) {
     <>
       <FieldRow>
         <TextField
-          label={props.cloud === "" ? "Port of the workers" : "Port"}
+          label={props.cloud === "" ? "Load balancer port" : "Port"}
           inputMode="numeric"
           value={fields.port}
           onChange={set("port")}
           error={fieldError(problem, "port")}
         />
         <TextField
-          label="leads to their port"
+          label="Instance port"
           inputMode="numeric"
           placeholder="the same"
           value={fields.instancePort}
@@ -39,7 +39,7 @@ export function EntranceFields(props: Props<Entrance>) {
         />
       </FieldRow>
       <TextField
-        label="A healthy one answers"
+        label="Health check path"
         placeholder="/health"
         value={fields.healthPath}
         onChange={set("healthPath")}
@@ -55,7 +55,7 @@ export function NameFields(props: Props<{ name: string; dnsName: string; tlsPort
   return (
     <FieldRow>
       <TextField
-        label="Called in the DNS zone"
+        label="Name in the DNS zone"
         placeholder={fields.name || "the same"}
         value={fields.dnsName}
         onChange={set("dnsName")}
@@ -63,7 +63,7 @@ export function NameFields(props: Props<{ name: string; dnsName: string; tlsPort
       />
       {props.cloud === "" ? (
         <TextField
-          label="Port for TLS"
+          label="TLS port"
           inputMode="numeric"
           placeholder="443"
           value={fields.tlsPort}

@@ -33,7 +33,7 @@ export function HostKey(props: {
           </p>
           <CopyLine name="Copy command" text="ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" />
           <Notice tone="info">
-            If the two differ, someone may stand in between and would get the password.
+            If they differ, someone may be intercepting the connection to steal the password.
           </Notice>
         </FieldStack>
       </DialogBody>

@@ -56,7 +56,7 @@ function Arrivals(props: { string: JoinString; come: readonly Node[]; asked: rea
   return (
     <div className={styles["arrivals"]} aria-live="polite">
       {come.length === 0 ? null : (
-        <ul aria-label="Nodes that have come">
+        <ul aria-label="Joined nodes">
           {come.map((node) => (
             <Come key={node.id} node={node} />
           ))}

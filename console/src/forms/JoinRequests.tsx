@@ -21,7 +21,7 @@ export function JoinRequests(props: { asked: readonly Asked[] }) {
     <>
       {waiting(props.asked) === 0 ? null : (
         <p className={styles["compare"]}>
-          Compare each key with what the machine itself prints, and approve only what is the same.
+          Approve a machine only if its key matches the one that the machine itself prints.
         </p>
       )}
       <ul aria-label="Machines that ask to join">

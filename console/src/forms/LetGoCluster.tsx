@@ -10,7 +10,7 @@ export default function LetGoCluster(props: { item: Cluster; forget: boolean; on
     <RemoveDialog
       kind="clusters"
       item={item}
-      title={forget ? `Forget ${item.name}` : `Let go of ${item.name}`}
+      title={forget ? `Forget ${item.name}` : `Unlink ${item.name}`}
       submit={forget ? "Forget it" : "Archive it"}
       path={path}
       planPath={`${path}&plan=true`}

@@ -43,7 +43,7 @@ export default function LinkCluster(props: { onClose(): void }) {
   return (
     <FormDialog
       title="Link a cluster"
-      description="It lives on its own servers and needs nothing of this console. Run both commands there."
+      description="The linked cluster keeps running independently. Run both commands on it."
       submit="Link"
       action={action}
       fields={FIELDS}
@@ -59,7 +59,7 @@ export default function LinkCluster(props: { onClose(): void }) {
         error={fieldError(problem, "link.address")}
       />
       <TextField
-        label="Digest of its authority"
+        label="CA digest"
         placeholder="sha256:…"
         hint="The line caDigest of: covey cluster show"
         mono
@@ -79,7 +79,7 @@ export default function LinkCluster(props: { onClose(): void }) {
       <TextField
         label="Name here"
         optional
-        hint="Else the cluster's own name."
+        hint="Defaults to the cluster's own name."
         value={fields.name}
         onChange={set("name")}
         error={fieldError(problem, "name")}

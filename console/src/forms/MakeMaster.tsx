@@ -33,7 +33,7 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
       if (swap) {
         show("operation", answer.id);
       } else {
-        tell(`${item.name} takes over`, "The page follows it by itself.");
+        tell(`${item.name} takes over`, "This page follows automatically.");
         onClose();
       }
     },

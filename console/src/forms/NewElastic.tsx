@@ -160,8 +160,8 @@ export default function NewElastic(props: { onClose(): void }) {
         <StartFields fields={fields} set={set} problem={problem} cloud={cloud} />
         {cloud === "" ? <PrivilegeFields fields={fields} set={set} problem={problem} /> : null}
         <FieldRow>
-          {threshold("scaleOutThreshold", "More above")}
-          {threshold("scaleInThreshold", "Fewer below")}
+          {threshold("scaleOutThreshold", "Scale out above")}
+          {threshold("scaleInThreshold", "Scale in below")}
         </FieldRow>
       </More>
     </FormDialog>
@@ -174,9 +174,9 @@ function create(body: object, requestId: string) {
 
 function describe(cloud: string): string {
   if (cloud === "") {
-    return "Instances behind one port of your workers, as many as their load needs.";
+    return "Instances on your workers, behind a load balancer, that scale with load.";
   }
-  return "Servers behind the cloud's load balancer, as many as their load needs.";
+  return "Servers behind the cloud's load balancer that scale with load.";
 }
 
 function bodyOf(fields: typeof FIRST & { image: string; flavor: string }): object {

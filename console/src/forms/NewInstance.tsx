@@ -16,7 +16,11 @@ import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
 
 const CLASSES = [
-  { value: "keep", label: "Stays there", hint: "With its disk, which is nowhere else." },
+  {
+    value: "keep",
+    label: "Stays there",
+    hint: "The instance waits for its worker and keeps its disk.",
+  },
   {
     value: "replica",
     label: "Another is started elsewhere",
@@ -73,7 +77,9 @@ export default function NewInstance(props: { onClose(): void }) {
   return (
     <FormDialog
       title="New instance"
-      description={fields.node === "" ? "It runs on the worker with the most to spare." : undefined}
+      description={
+        fields.node === "" ? "It runs on the worker with the most free capacity." : undefined
+      }
       submit="Create instance"
       action={action}
       fields={["name", "image", "flavor", "class", "backendNetwork", "keypair", ...RARE]}
@@ -91,7 +97,7 @@ export default function NewInstance(props: { onClose(): void }) {
       <ImageAndFlavor fields={fields} set={set} problem={action.problem} />
       <FieldRow>
         <TextField
-          label="Port of the worker"
+          label="Worker port"
           inputMode="numeric"
           placeholder="8080"
           value={fields.outside}
@@ -99,7 +105,7 @@ export default function NewInstance(props: { onClose(): void }) {
           error={portError}
         />
         <TextField
-          label="leads to its port"
+          label="Instance port"
           inputMode="numeric"
           placeholder="80"
           value={fields.inside}

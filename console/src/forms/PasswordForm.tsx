@@ -45,7 +45,7 @@ export function PasswordForm(props: {
       {/* Password stores ask for whom the new one is. */}
       <input type="hidden" name="username" autoComplete="username" value={props.name} />
       <TextField
-        label="Present password"
+        label="Current password"
         type="password"
         autoComplete="current-password"
         value={old}
@@ -69,7 +69,7 @@ export function PasswordForm(props: {
         autoComplete="new-password"
         value={again}
         onChange={setAgain}
-        error={mismatch ? "The two are not the same." : undefined}
+        error={mismatch ? "The passwords do not match." : undefined}
         required
       />
       {wrongPassword(action.problem) === undefined ? (

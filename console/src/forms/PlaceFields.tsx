@@ -26,7 +26,7 @@ export function PlaceFields(props: {
   const word = (name: "apart" | "together", label: string) => (
     <TextField
       label={label}
-      placeholder="a word they share"
+      placeholder="group name"
       value={fields[name]}
       onChange={set(name)}
       error={fieldError(problem, name)}
@@ -38,7 +38,7 @@ export function PlaceFields(props: {
         label="Runs on"
         value={fields.node}
         choices={[
-          { value: "", label: "The one with the most to spare" },
+          { value: "", label: "The worker with the most free capacity" },
           ...workers.map(({ id, name }) => ({ value: id, label: name })),
         ]}
         onChange={set("node")}
@@ -47,7 +47,7 @@ export function PlaceFields(props: {
       {fields.node === "" ? null : (
         <Switch
           label="Only there"
-          hint="Otherwise another gets it if that one is away or full."
+          hint="Otherwise it runs elsewhere when that worker is unavailable or full."
           checked={fields.only}
           onChange={props.onOnly}
         />

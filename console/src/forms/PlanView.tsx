@@ -13,7 +13,7 @@ export function PlanView(props: { plan: Plan }) {
   return (
     <>
       <div hidden={removes.length === 0}>
-        <h3 className={styles["title"]}>What goes</h3>
+        <h3 className={styles["title"]}>What will be removed</h3>
         <ul className={styles["goes"]}>
           {removes.map((line) => (
             <li key={`${line.kind}/${line.id}`}>

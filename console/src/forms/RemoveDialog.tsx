@@ -71,7 +71,7 @@ export function RemoveDialog(props: {
           {plan.data ? <PlanView plan={plan.data} /> : null}
           {may ? (
             <Switch
-              label="Do it though the cluster survives less"
+              label="Proceed despite lower fault tolerance"
               checked={forced}
               onChange={setForced}
             />
@@ -90,7 +90,7 @@ export function RemoveDialog(props: {
           reason={
             locked ??
             (may && forced ? undefined : refusal?.detail) ??
-            (waiting ? "Asking what goes with it…" : undefined)
+            (waiting ? "Checking what will be removed…" : undefined)
           }
           onClick={() => void action.run(forced)}
         >

@@ -17,9 +17,13 @@ const MODES = [
   {
     value: "canary",
     label: "Replace one, and wait",
-    hint: "See how it does. The others follow when you roll out again.",
+    hint: "Check the result, then roll out again to replace the others.",
   },
-  { value: "lazy", label: "Leave them", hint: "Only those that are made anyway are new." },
+  {
+    value: "lazy",
+    label: "Leave them",
+    hint: "Only instances created from now on use the new image.",
+  },
 ] as const;
 
 const ROLLOUTS = {
@@ -49,7 +53,7 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
   return (
     <FormDialog
       title={`New image for ${item.name}`}
-      description="If the new instances do not answer, those before stay."
+      description="If the new instances do not become healthy, the update is rolled back."
       submit="Roll out"
       action={action}
       fields={["image", "flavor"]}
@@ -63,7 +67,7 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
         cloud={item.elastic?.cloud ?? ""}
       />
       <SelectField
-        label="Instances that run"
+        label="Running instances"
         value={mode}
         choices={MODES}
         onChange={set("mode")}

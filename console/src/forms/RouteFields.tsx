@@ -36,7 +36,7 @@ export function RouteFields(props: {
           {
             value: "roundRobin",
             label: "Round-robin",
-            hint: "Users are dealt out in turn, whatever the traffic",
+            hint: "Users are assigned in turn, regardless of traffic",
           },
         ]}
         onChange={props.onAlgorithm}

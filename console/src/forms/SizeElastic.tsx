@@ -50,7 +50,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
 
   return (
     <FormDialog
-      title={`How many instances ${item.name} has`}
+      title={`Scaling of ${item.name}`}
       submit="Save"
       action={edit.action}
       fields={["minSize", "maxSize", "scaleBy", "fixedSize", "schedules"]}
@@ -80,9 +80,9 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
       <SizeFields fields={fields} set={set} problem={problem} cloud={cloud} />
 
       <TextArea
-        label="Times with more"
+        label="Schedules"
         optional
-        hint={`One a line: days, hours, how many at least, time zone. Such as ${EXAMPLE}`}
+        hint={`One per line: days, hours, minimum size, time zone. For example: ${EXAMPLE}`}
         placeholder={EXAMPLE}
         mono
         value={fields.schedules}
@@ -104,7 +104,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
 }
 
 const WAYS = [
-  { value: "load", label: "As many as their load needs" },
+  { value: "load", label: "Scale with load" },
   { value: "number", label: "A fixed number" },
 ];
 

@@ -28,7 +28,7 @@ export function SizeFields(props: {
     <>
       <FieldRow>
         <SelectField
-          label="What makes them busy"
+          label="Scaling metric"
           value={fields.measure}
           choices={cloud === "" ? ON_WORKERS : IN_CLOUD}
           onChange={set("measure")}
@@ -36,7 +36,7 @@ export function SizeFields(props: {
         />
         {fields.measure === "cpu" ? null : (
           <TextField
-            label="One can take"
+            label="Capacity per instance"
             inputMode="numeric"
             placeholder={fields.measure === "requests" ? "100" : "500"}
             suffix={fields.measure === "requests" ? "a second" : "at once"}
@@ -48,8 +48,8 @@ export function SizeFields(props: {
       </FieldRow>
 
       <FieldRow>
-        {number("minSize", "At least")}
-        {number("maxSize", "At most")}
+        {number("minSize", "Min")}
+        {number("maxSize", "Max")}
       </FieldRow>
     </>
   );
@@ -57,12 +57,12 @@ export function SizeFields(props: {
 
 const CONNECTIONS = { value: "connections", label: "Connections" };
 const ON_WORKERS = [
-  { value: "cpu", label: "Their processors" },
+  { value: "cpu", label: "CPU" },
   { value: "requests", label: "Requests" },
   CONNECTIONS,
 ];
 const IN_CLOUD = [
-  { value: "cpu", label: "Their processors" },
+  { value: "cpu", label: "CPU" },
   { value: "requests", label: "Requests", reason: UNCOUNTED },
   CONNECTIONS,
 ];

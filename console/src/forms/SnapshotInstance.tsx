@@ -32,7 +32,7 @@ export default function SnapshotInstance(props: { item: Instance; onClose(): voi
   return (
     <FormDialog
       title={`Make an image of ${item.name}`}
-      description="It stands still for the moment that its worker needs to copy its disk."
+      description="The instance is paused while its disk is copied."
       submit="Make image"
       action={action}
       fields={["name"]}

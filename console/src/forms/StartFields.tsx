@@ -24,7 +24,7 @@ export function StartFields(props: {
         <TextArea
           label="Environment"
           optional
-          hint="One a line. Nobody is shown the values afterwards."
+          hint="One per line. The values are never shown again."
           placeholder="MODE=production"
           mono
           value={fields.environment}
@@ -33,9 +33,9 @@ export function StartFields(props: {
         />
       ) : null}
       <TextArea
-        label="First script"
+        label="User data"
         optional
-        hint="Runs before all else. Or what cloud-init is to do: user data."
+        hint="A start-up script, or cloud-init configuration."
         placeholder="#!/bin/sh"
         mono
         value={fields.userData}

@@ -66,7 +66,7 @@ export function TryLoad(props: {
       </FieldRow>
       <div>
         <Button busy={action.busy} onClick={() => void action.run(body)}>
-          See what happens
+          Simulate
         </Button>
       </div>
       {action.problem === undefined ? null : <Notice tone="bad">{action.problem.detail}</Notice>}

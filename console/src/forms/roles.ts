@@ -18,6 +18,6 @@ export const ROLES: readonly Choice<RoleChoice>[] = [
   {
     value: "observer",
     label: "Observer",
-    hint: "A copy of the cluster elsewhere, ready to go on when all masters are lost",
+    hint: "An off-site copy of the cluster that can take over if all masters are lost",
   },
 ];

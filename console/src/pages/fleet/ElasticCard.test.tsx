@@ -7,11 +7,13 @@ test("an elastic cluster has a network, a bastion and a measure of its own", asy
   await enter("/");
   await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name").fill("chat");
-  await page.getByLabel("Port of the workers").fill("8000");
-  await choose(page, "What makes them busy", "Connections");
+  await page.getByLabel("Load balancer port").fill("8000");
+  await choose(page, "Scaling metric", "Connections");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(page.getByLabel("One can take")).toHaveAccessibleDescription(/connections:500/);
-  await page.getByLabel("One can take").fill("300");
+  await expect(page.getByLabel("Capacity per instance")).toHaveAccessibleDescription(
+    /connections:500/,
+  );
+  await page.getByLabel("Capacity per instance").fill("300");
   await expect(dialogOf(page)).toContainText(/Your workers have room for \d+ more/);
   await dialogOf(page).getByText("More", { exact: true }).click();
   const bastion = page.getByRole("switch", { name: "Bastion" });
@@ -30,32 +32,32 @@ test("an elastic cluster has a network, a bastion and a measure of its own", asy
 
 test("rebalancing can be turned off", async ({ page, enter }) => {
   await enter("/");
-  await open(page, "How many…");
+  await open(page, "Scaling…");
   const rebalance = page.getByRole("switch", { name: "Rebalance" });
   await expect(rebalance).toHaveAttribute("aria-checked", "true");
   await rebalance.click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("shop is changed")).toBeVisible();
-  await open(page, "How many…");
+  await open(page, "Scaling…");
   await expect(rebalance).toHaveAttribute("aria-checked", "false");
 });
 
 test("an elastic cluster has as many instances as it is told to", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
-  await open(page, "How many…");
-  await page.getByLabel("At most").fill("1");
+  await open(page, "Scaling…");
+  await page.getByLabel("Max").fill("1");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("At most")).toHaveAccessibleDescription(/at least minSize/);
-  await page.getByLabel("At most").fill("8");
+  await expect(page.getByLabel("Max")).toHaveAccessibleDescription(/at least minSize/);
+  await page.getByLabel("Max").fill("8");
   await choose(page, "There are", "A fixed number");
   await page.getByLabel("Instances", { exact: true }).fill("7");
-  await choose(page, "What makes them busy", "Requests");
-  await page.getByLabel("One can take").fill("100");
-  await page.getByLabel("Times with more").fill("mon 8-18 6");
+  await choose(page, "Scaling metric", "Requests");
+  await page.getByLabel("Capacity per instance").fill("100");
+  await page.getByLabel("Schedules").fill("mon 8-18 6");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("Times with more")).toHaveAccessibleDescription(/Europe.Berlin/);
-  await page.getByLabel("Times with more").fill("sat 22:00-02:00 4\n");
+  await expect(page.getByLabel("Schedules")).toHaveAccessibleDescription(/Europe.Berlin/);
+  await page.getByLabel("Schedules").fill("sat 22:00-02:00 4\n");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("shop is changed")).toBeVisible();
   await expect(shop).toContainText("7Fixed");
@@ -63,11 +65,11 @@ test("an elastic cluster has as many instances as it is told to", async ({ page,
 
 test("one sees what a load would do before anything is changed", async ({ page, enter }) => {
   await enter("/");
-  await open(page, "How many…");
+  await open(page, "Scaling…");
   await dialogOf(page).getByText("Try a load", { exact: true }).click();
   await page.getByLabel("At first").fill("1");
   await page.getByLabel("After ten minutes").fill("2.5");
-  await page.getByRole("button", { name: "See what happens" }).click();
+  await page.getByRole("button", { name: "Simulate" }).click();
   await expect(dialogOf(page)).toContainText(/After 10:30.*6: They are busy/);
 });
 

@@ -38,10 +38,10 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
         </div>
       ))}
       <dl className={styles["counts"]}>
-        <Count name="Answering" value={elastic.answering} />
-        <Count name={elastic.fixedSize === 0 ? "Wanted" : "Fixed"} value={elastic.size} />
-        <Count name="At least" value={elastic.minSize} />
-        <Count name="At most" value={elastic.maxSize} />
+        <Count name="Healthy" value={elastic.answering} />
+        <Count name={elastic.fixedSize === 0 ? "Desired" : "Fixed"} value={elastic.size} />
+        <Count name="Min" value={elastic.minSize} />
+        <Count name="Max" value={elastic.maxSize} />
       </dl>
       <ScalingChart name={name} elastic={elastic} />
       {elastic.domains.length === 0 && elastic.bastion === null ? null : (

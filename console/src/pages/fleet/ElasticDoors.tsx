@@ -21,7 +21,7 @@ export function ElasticDoors(props: { elastic: Elastic }) {
             <State state={bastion.state} />
           ) : (
             <CopyLine
-              name="Copy the command that leads into the network"
+              name="Copy the SSH command for the bastion"
               text={`ssh -J root@${bastion.address}:${bastion.port} root@${inside ?? "ADDRESS"}`}
               wrap
             />

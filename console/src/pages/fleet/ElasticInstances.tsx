@@ -39,6 +39,6 @@ function stateOf(instance: Elastic["instances"][number]) {
     return { state: "Leaving", tone: "busy" } as const;
   }
   return instance.answers
-    ? ({ state: "Answers", tone: "ok" } as const)
+    ? ({ state: "Healthy", tone: "ok" } as const)
     : ({ state: instance.state } as const);
 }

@@ -9,8 +9,8 @@ export function ElasticMenu(props: { cluster: Cluster }) {
   const { id, name, elastic } = props.cluster;
   const { show } = useDialog();
   const reason = useWriteReason();
-  const abroad = elastic?.cloud === "" ? undefined : "The cloud's load balancer has its own.";
-  const hidden = elastic?.vpnRoute === "" ? undefined : "A VPN shows none.";
+  const abroad = elastic?.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
+  const hidden = elastic?.vpnRoute === "" ? undefined : "VPN clusters have no domains.";
   return (
     <Menu
       trigger={<IconButton name={`Actions for ${name}`} icon={<EllipsisVertical size={15} />} />}
@@ -20,7 +20,7 @@ export function ElasticMenu(props: { cluster: Cluster }) {
         reason={reason}
         onSelect={() => show("size-elastic", id)}
       >
-        How many…
+        Scaling…
       </MenuItem>
       <MenuItem
         icon={<Globe size={14} />}
@@ -31,7 +31,11 @@ export function ElasticMenu(props: { cluster: Cluster }) {
       </MenuItem>
       <MenuItem
         icon={<Split size={14} />}
-        reason={reason ?? abroad ?? (hidden === undefined ? undefined : "A VPN has none.")}
+        reason={
+          reason ??
+          abroad ??
+          (hidden === undefined ? undefined : "VPN clusters have no load balancer.")
+        }
         onSelect={() => show("balancer-elastic", id)}
       >
         Load balancer…

@@ -31,7 +31,7 @@ export function LinkedCard(props: { cluster: Cluster; link: ClusterLink }) {
         {link.awaySince === null ? (
           <State state={status.state} pill />
         ) : (
-          <State state={status.state} tone="warn" label="Not reached" pill />
+          <State state={status.state} tone="warn" label="Unreachable" pill />
         )}
         <span className={styles["since"]}>
           {link.seenAt === null ? link.addresses[0] : `seen ${relative(link.seenAt, now)}`}
@@ -79,7 +79,7 @@ function Actions(props: { cluster: Cluster; archived: boolean }) {
             reason={reason}
             onSelect={() => show("delete-cluster", cluster.id)}
           >
-            Let go…
+            Unlink…
           </MenuItem>
         )}
         <MenuItem

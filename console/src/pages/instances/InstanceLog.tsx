@@ -34,11 +34,11 @@ export default function InstanceLog(props: {
       <DialogBody>
         <FieldStack>
           <LogLines lines={text === "" ? [] : [text]} />
-          {text === "" && end === undefined ? <p>It has said nothing yet.</p> : null}
+          {text === "" && end === undefined ? <p>The log is empty.</p> : null}
           {end === undefined || end === "" ? null : <Notice tone="warn">{end}</Notice>}
           {props.failed ? null : (
             <>
-              <p>A shell in it, from any machine that has the command line:</p>
+              <p>To open a shell in it, run:</p>
               <CopyLine name="Copy command" text={`covey instance exec ${name}`} />
             </>
           )}

@@ -55,7 +55,7 @@ export default function InstancesPage() {
       {synced ? null : <Skeleton rows={3} />}
       {synced && items.length === 0 ? (
         <Empty title="No instance yet" icon={<Box size={18} />} action={create}>
-          An instance runs an image on the worker with the most to spare. Images are{" "}
+          An instance runs an image on the worker with the most free capacity. Images are{" "}
           <Link to="/settings/instances">in the settings</Link>.
         </Empty>
       ) : null}

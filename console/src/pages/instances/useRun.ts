@@ -32,7 +32,7 @@ export function useRun(): (instance: Instance, running: boolean) => void {
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
     call(paths.restartInstance(instance.id), { method: "POST", requestId: newRequestId() }).then(
-      () => tell(`${instance.name} is started anew`),
+      () => tell(`${instance.name} is restarted`),
       (refusal: unknown) => warn(`${instance.name} was not restarted`, asProblem(refusal).detail),
     );
   }, []);

@@ -16,11 +16,11 @@ describe("a first password", () => {
     await page.getByLabel("Password").fill("partridge-42");
     await page.keyboard.press("Enter");
     await expect(page.getByRole("heading", { name: "Choose a password" })).toBeVisible();
-    await page.getByLabel("Present password").fill("partridge-42");
+    await page.getByLabel("Current password").fill("partridge-42");
     await page.getByLabel("New password", { exact: true }).fill("short");
     await page.getByLabel("New password again").fill("other");
     await page.getByRole("button", { name: "Change password" }).click();
-    await expect(page.getByText("The two are not the same.")).toBeVisible();
+    await expect(page.getByText("The passwords do not match.")).toBeVisible();
     await page.getByLabel("New password again").fill("short");
     await page.getByRole("button", { name: "Change password" }).click();
     await expect(page.getByText("at least 10 characters, but")).toBeVisible();

@@ -10,14 +10,14 @@ import styles from "./panel.module.css";
 export function NodeCharts(props: { node: string; worker: boolean }) {
   const history = useHistory(props.node);
   if (history === undefined) {
-    return <p className={styles["sub"]}>No figures have come from this server yet.</p>;
+    return <p className={styles["sub"]}>This server has not reported metrics yet.</p>;
   }
   const { latest } = history;
   const traffic = latest.rxBytesPerSecond + latest.txBytesPerSecond;
   return (
     <div className={styles["charts"]}>
       <Chart name="Traffic" value={rate(traffic)} values={history.traffic} wide />
-      <Chart name="Processor" value={percent(latest.cpu)} values={history.cpu} top={1} />
+      <Chart name="CPU" value={percent(latest.cpu)} values={history.cpu} top={1} />
       {props.worker ? (
         <Chart
           name="Users online"

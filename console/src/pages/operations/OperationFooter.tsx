@@ -92,7 +92,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
           </Button>
         ) : null}
         <Button look={ENDED.has(item.status.state) ? "primary" : "plain"} onClick={onClose}>
-          {ENDED.has(item.status.state) ? "Done" : "Close, it goes on"}
+          {ENDED.has(item.status.state) ? "Done" : "Continue in background"}
         </Button>
       </DialogFooter>
     </>

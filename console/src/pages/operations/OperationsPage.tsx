@@ -25,7 +25,7 @@ export default function OperationsPage() {
     [items],
   );
   return (
-    <Page title="Operations" text="Long jobs: what they do, how far they are, how they ended.">
+    <Page title="Operations" text="Long-running jobs with their progress and results.">
       {!synced ? <Skeleton rows={4} /> : null}
       {synced && sorted.length === 0 ? (
         <Empty

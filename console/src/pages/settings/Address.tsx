@@ -4,14 +4,14 @@ import { Fact, Facts } from "~/ui/Facts";
 import { Notice } from "~/ui/Notice";
 import styles from "./SettingsPage.module.css";
 
-const UNSET = "Only the masters' own addresses do. On a master, run: covey address set --help";
+const UNSET = "No stable address is set. On a master, run: covey address set --help";
 
 /** What leads to the cluster whichever master is active. */
 export function Address() {
   const address = useItems("clusters").items.find((c) => c.self)?.address;
   return (
     <Card>
-      <CardHead title="Address" text="Leads to the cluster whichever master is active." />
+      <CardHead title="Address" text="Reaches the cluster whichever master is active." />
       <div className={styles["pad"]}>
         {address === undefined ? (
           <Notice tone="info">{UNSET}</Notice>

@@ -31,7 +31,7 @@ export function Administrators(props: { me: string }) {
           </Button>
         }
       />
-      <ListState items={items} error={error} empty="There is none: this cannot be.">
+      <ListState items={items} error={error} empty="No administrators found.">
         {(admins) => (
           <TableFrame label="Administrators">
             <Head

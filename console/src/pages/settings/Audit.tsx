@@ -18,7 +18,7 @@ export function Audit() {
       <ListState items={sorted} error={error} empty="Nothing was changed yet.">
         {(entries) => (
           <TableFrame label="Audit">
-            <Head columns={["When", "Who", "Did", "To", "Detail"]} />
+            <Head columns={["When", "Who", "Action", "To", "Detail"]} />
             <tbody>
               {entries.map((entry) => (
                 <tr key={entry.id}>
@@ -26,7 +26,7 @@ export function Audit() {
                     {relative(entry.createdAt, now)}
                   </td>
                   <td data-label="Who">{who(entry.actor)}</td>
-                  <td data-label="Did" className={t["name"]}>
+                  <td data-label="Action" className={t["name"]}>
                     {sentence(entry.action.replaceAll(/[.-]/g, " "))}
                   </td>
                   <td data-label="To" title={entry.subject}>

@@ -19,7 +19,7 @@ import { exact, relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
 import styles from "./SettingsPage.module.css";
 
-const UNSET = "No place is chosen. On a master, run: covey backup schedule --to …";
+const UNSET = "No destination is set. On a master, run: covey backup schedule --to …";
 
 /** When the cluster was saved, when it will be, and a button for now. */
 export function Backups() {
@@ -80,10 +80,10 @@ function Saved(props: { shown: Shown }) {
     <>
       {trouble === "" ? null : <Notice tone="bad">{trouble}</Notice>}
       <Facts>
-        <Fact name="Place">
+        <Fact name="Destination">
           <code>{to}</code>
         </Fact>
-        <Fact name="Last good one">
+        <Fact name="Last successful">
           <When at={lastGoodAt} otherwise="None yet" />
         </Fact>
         <Fact name="Next">

@@ -37,7 +37,7 @@ export function Certificates() {
     <Card>
       <CardHead
         title="Certificates"
-        text="They renew themselves. The authority is replaced by: covey cert rotate --ca"
+        text="Certificates renew automatically. To rotate the CA, run: covey cert rotate --ca"
         action={
           <Button
             icon={<KeyRound size={15} />}

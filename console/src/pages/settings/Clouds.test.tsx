@@ -24,11 +24,11 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
   await page.getByRole("option", { name: "app-v1" }).click();
   await page.getByLabel("Flavor").click();
   await page.getByRole("option", { name: "m1.small" }).click();
-  await expect(page.getByLabel("At least")).toHaveValue("2");
-  await page.getByLabel("What makes them busy").click();
+  await expect(page.getByLabel("Min")).toHaveValue("2");
+  await page.getByLabel("Scaling metric").click();
   await page.getByRole("option", { name: "Connections", exact: true }).click();
-  await page.getByLabel("One can take").fill("500");
-  await page.getByLabel("At most").fill("4");
+  await page.getByLabel("Capacity per instance").fill("500");
+  await page.getByLabel("Max").fill("4");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText("The instances answer");
   await page.getByRole("button", { name: "Close" }).click();

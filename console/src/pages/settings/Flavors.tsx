@@ -21,9 +21,9 @@ export function Flavors() {
   return (
     <Parts
       title="Flavors"
-      text="How much of a worker an instance gets."
+      text="The CPU, memory and disk that an instance gets."
       add="New flavor"
-      empty="There is none yet. Each instance has one."
+      empty="No flavors yet. Every instance needs one."
       list={useStreamed("flavors")}
       one={paths.flavor}
       columns={COLUMNS}

@@ -16,7 +16,7 @@ import { type Column, type Ends, Parts } from "./Parts";
 
 const COLUMNS: readonly Column<Image>[] = [
   { name: "Size", of: ({ bytes }) => binary(bytes) },
-  { name: "State", of: ({ whole }) => (whole ? "Ready" : "Not all of it has arrived") },
+  { name: "State", of: ({ whole }) => (whole ? "Ready" : "Upload incomplete") },
 ];
 
 /** What instances are made from. */
@@ -24,7 +24,7 @@ export function Images() {
   return (
     <Parts
       title="Images"
-      text="What instances run. All masters have them; workers get them from there."
+      text="Masters store images and distribute them to workers."
       add="Get an image"
       empty="There is none yet. Get one from a registry, or bring a file: covey image import."
       list={useStreamed("images")}
@@ -47,7 +47,7 @@ function RemoveImage(props: { item: Image; onClose(): void }) {
       path={paths.image(item.id)}
       onClose={onClose}
     >
-      <p>The masters&apos; copies go. Make sure that you could bring it again.</p>
+      <p>This deletes the image from all masters. Make sure that you can import it again.</p>
     </RemoveDialog>
   );
 }
@@ -81,7 +81,7 @@ function PullImage(props: Ends) {
   return (
     <FormDialog
       title="Get an image"
-      description="One worker gets it from its registry for all."
+      description="One worker pulls the image for the whole cluster."
       submit="Get image"
       action={action}
       fields={["name", "reference"]}
@@ -106,7 +106,7 @@ function PullImage(props: Ends) {
       <TextField
         label="User"
         optional
-        hint="Where the registry wants a login."
+        hint="Only for private registries."
         autoCapitalize="none"
         value={fields.user}
         onChange={set("user")}

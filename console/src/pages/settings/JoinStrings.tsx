@@ -42,7 +42,7 @@ export function JoinStrings() {
     <Card>
       <CardHead
         title="Join strings"
-        text="Each lets a machine in, so often and so long. The lines themselves are not kept."
+        text="Each join string has a use limit and an expiry. Its secret is not stored."
         action={
           <Button icon={<Plus size={15} />} reason={reason} onClick={() => show("join")}>
             Add a node
@@ -67,8 +67,8 @@ export function JoinStrings() {
                 "Approval",
                 "From",
                 "Used",
-                "Made",
-                "Ends",
+                "Created",
+                "Expires",
                 { name: "Actions", hidden: true },
               ]}
             />
@@ -85,10 +85,10 @@ export function JoinStrings() {
                   <td data-label="Used">
                     {each.status.usedBy.length} of {each.uses}
                   </td>
-                  <td data-label="Made" className={t["muted"]}>
+                  <td data-label="Created" className={t["muted"]}>
                     {relative(each.createdAt, now)}
                   </td>
-                  <td data-label="Ends" className={t["muted"]} title={exact(each.expiresAt)}>
+                  <td data-label="Expires" className={t["muted"]} title={exact(each.expiresAt)}>
                     {relative(each.expiresAt, now)}
                   </td>
                   <td className={t["actions"]}>

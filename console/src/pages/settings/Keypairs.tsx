@@ -22,7 +22,7 @@ export function Keypairs() {
   return (
     <Parts
       title="Keypairs"
-      text="Who can log in to instances. The private half stays with its owner."
+      text="SSH public keys for logging in to instances."
       add="New keypair"
       empty="There is none yet. Nobody can log in to an instance by SSH."
       list={useList<Keypair>(paths.keypairs)}
@@ -53,7 +53,7 @@ function NewKeypair(props: Ends) {
         <TextArea
           {...value}
           label="Public key"
-          hint="What ssh-keygen writes into the file with the ending .pub."
+          hint="The contents of a .pub file from ssh-keygen."
           placeholder="ssh-ed25519 AAAA… anna@laptop"
           mono
         />

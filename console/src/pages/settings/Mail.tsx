@@ -25,7 +25,7 @@ export function Mail() {
     <Card>
       <CardHead
         title="Mail"
-        text="Brings the codes that operations wait for, and alarms: many at once in one message."
+        text="Sends confirmation codes and alarms. Alarms are batched into one message."
         action={
           <Button
             icon={<Send size={15} />}

@@ -84,7 +84,7 @@ export function MailForm(props: { self: Cluster }) {
           type="password"
           autoComplete="new-password"
           optional
-          hint={self.mail?.user ? "Left empty, it stays." : undefined}
+          hint={self.mail?.user ? "Leave empty to keep the current one." : undefined}
           value={fields.password}
           onChange={set("password")}
           error={error("password")}
@@ -99,7 +99,7 @@ export function MailForm(props: { self: Cluster }) {
       />
       <TextField
         label="Recipients"
-        hint="Who may give codes and wants to know of alarms; commas between them."
+        hint="Comma-separated addresses that receive confirmation codes and alarms."
         placeholder="anna@example.org, ben@example.org"
         value={fields.to}
         onChange={set("to")}

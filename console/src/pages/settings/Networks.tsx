@@ -17,7 +17,7 @@ export function Networks() {
   return (
     <Parts
       title="Networks"
-      text="Instances of one reach each other, on whatever workers they are."
+      text="Private networks that connect instances across workers."
       add="New network"
       empty="There is none yet. Instances reach each other by published ports only."
       list={useList<Network>(paths.networks)}
@@ -41,8 +41,8 @@ function NewNetwork(props: Ends) {
       {(value) => (
         <TextField
           {...value}
-          label="Range of its addresses"
-          hint="Left empty, it gets one that no other network has."
+          label="Address range"
+          hint="Leave empty to pick an unused range."
           placeholder="10.200.0.0/16"
           optional
         />

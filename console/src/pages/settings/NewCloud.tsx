@@ -46,7 +46,7 @@ export function NewCloud(props: { onClose(): void; onDone(): void }) {
   return (
     <FormDialog
       title="Add a cloud"
-      description="What its openrc file says. Covey logs in there before it is added."
+      description="Enter the values from the cloud's openrc file. Covey verifies them first."
       submit="Add cloud"
       action={action}
       fields={Object.keys(fields)}
@@ -66,14 +66,14 @@ export function NewCloud(props: { onClose(): void; onDone(): void }) {
         {text("project", "Project", { optional: true })}
         {text("domain", "Domain", { optional: true })}
       </FieldRow>
-      {text("network", "Network", { hint: "Where servers are." })}
+      {text("network", "Network", { hint: "The network that servers attach to." })}
       <FieldRow>
         {text("publicNetwork", "Public network", { optional: true })}
         {text("dnsZone", "DNS zone", { optional: true, placeholder: "example.org" })}
       </FieldRow>
       <TextArea
-        label="Certificate of its authority"
-        hint="Only if the cloud has one of its own."
+        label="CA certificate"
+        hint="Only if the cloud uses a private CA."
         optional
         mono
         rows={2}

@@ -44,7 +44,7 @@ export function NewToken(props: {
   return (
     <FormDialog
       title="New API token"
-      submit="Make token"
+      submit="Create token"
       action={action}
       fields={["name", "role", "expiresAt"]}
       onSubmit={submit}

@@ -25,14 +25,14 @@ test("the own password is changed, and a wrong old one refused beside its field"
   enter,
 }) => {
   await enter("/settings");
-  await page.getByLabel("Present password").fill("nonsense");
+  await page.getByLabel("Current password").fill("nonsense");
   await page.getByLabel("New password", { exact: true }).fill("longer-than-ten");
   await page.getByLabel("New password again").fill("longer-than-ten");
   await page.getByRole("button", { name: "Change password" }).click();
-  await expect(page.getByLabel("Present password")).toHaveAccessibleDescription(
-    /not your present password/,
+  await expect(page.getByLabel("Current password")).toHaveAccessibleDescription(
+    /not your current password/,
   );
-  await page.getByLabel("Present password").fill("partridge-42");
+  await page.getByLabel("Current password").fill("partridge-42");
   await page.getByRole("button", { name: "Change password" }).click();
   await expect(page.getByText("Your password is changed")).toBeVisible();
 });
@@ -80,7 +80,7 @@ test("events are sent to an address, whose secret is shown once", async ({ page,
   await page.getByRole("button", { name: "Save the address" }).click();
   await expect(dialogOf(page)).toContainText("whsec_");
   await dialogOf(page).getByRole("button", { name: "I have it" }).click();
-  await expect(page.getByText("alerts.example.org is told now.")).toBeVisible();
+  await expect(page.getByText("Events go to alerts.example.org.")).toBeVisible();
   await send.click();
   await expect(page.getByText("HTTP status 204")).toBeVisible();
   await page.getByRole("button", { name: "Send no more events" }).click();

@@ -55,9 +55,9 @@ export function Tokens() {
               columns={[
                 "Name",
                 "Role",
-                "Made by",
-                "Made",
-                "Ends",
+                "Created by",
+                "Created",
+                "Expires",
                 { name: "Actions", hidden: true },
               ]}
             />
@@ -66,11 +66,11 @@ export function Tokens() {
                 <tr key={token.id}>
                   <td className={t["name"]}>{token.name}</td>
                   <td data-label="Role">{sentence(token.role)}</td>
-                  <td data-label="Made by">{token.createdBy}</td>
-                  <td data-label="Made" className={t["muted"]}>
+                  <td data-label="Created by">{token.createdBy}</td>
+                  <td data-label="Created" className={t["muted"]}>
                     {day(token.createdAt)}
                   </td>
-                  <td data-label="Ends" className={t["muted"]}>
+                  <td data-label="Expires" className={t["muted"]}>
                     {token.expiresAt ? day(token.expiresAt) : "Never"}
                   </td>
                   <td className={t["actions"]}>

@@ -37,7 +37,7 @@ export function Webhook() {
     <Card>
       <CardHead
         title="Webhook"
-        text="Sends each event to a pager or a chat, signed as Standard Webhooks has it."
+        text="Sends events to a pager or chat, signed according to Standard Webhooks."
         action={
           <Button
             icon={<Send size={15} />}
@@ -60,7 +60,7 @@ export function Webhook() {
           title="Events are sent"
           secret={secret}
           name="Copy secret"
-          text="Messages are signed with it: give it to who checks them."
+          text="The receiver uses this secret to verify signatures."
           onClose={() => setSecret("")}
         />
       )}
@@ -101,7 +101,7 @@ function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
         hint={
           self.webhook === undefined
             ? "Only its host is shown later."
-            : `${self.webhook.host} is told now. A new address gets a new secret.`
+            : `Events go to ${self.webhook.host}. A new address gets a new secret.`
         }
         value={fields.url}
         onChange={set("url")}
@@ -155,5 +155,5 @@ function test(_: undefined, requestId: string): Promise<{ answer: string }> {
 }
 
 function answered({ answer }: { answer: string }) {
-  tell("The test event is taken", answer);
+  tell("The test event was delivered", answer);
 }

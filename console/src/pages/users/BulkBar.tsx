@@ -21,7 +21,7 @@ export function BulkBar(props: {
   const wait = progress === null ? undefined : `${progress.done} of ${progress.of} done`;
   const off = reason ?? wait;
   return (
-    <div className={styles["bulk"]} role="toolbar" aria-label="Chosen users">
+    <div className={styles["bulk"]} role="toolbar" aria-label="Selected users">
       <span className={styles["bulkCount"]} role="status">
         {wait ?? `${plural(users.length, "user")} chosen`}
       </span>
@@ -58,7 +58,12 @@ export function BulkBar(props: {
       >
         Delete…
       </Button>
-      <IconButton size="small" name="Choose none" icon={<X size={14} />} onClick={props.onClear} />
+      <IconButton
+        size="small"
+        name="Clear selection"
+        icon={<X size={14} />}
+        onClick={props.onClear}
+      />
       {deleting ? (
         <Dialog title={`Delete ${plural(users.length, "user")}`} onClose={() => setDeleting(false)}>
           <DialogBody>

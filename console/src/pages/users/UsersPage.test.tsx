@@ -39,7 +39,7 @@ test("a limited user is reset, disabled, enabled and deleted", async ({ page, en
   await expect(farid).toContainText("Active");
   await act("Delete…");
   await page.getByRole("button", { name: "Delete user" }).click();
-  await expect(page.getByText("No user fits")).toBeVisible();
+  await expect(page.getByText("No users match")).toBeVisible();
 });
 
 test("revoking gives another link", async ({ page, enter }) => {
@@ -61,7 +61,7 @@ test("many users are changed at once, and what was refused is told", async ({
   bend,
 }) => {
   await enter(`${PAGE}?state=expired`);
-  await page.getByLabel("Choose all").click();
+  await page.getByLabel("Select all").click();
   await expect(page.getByText("2 users chosen")).toBeVisible();
   await bend({
     fault: {
@@ -104,6 +104,6 @@ describe("more users than a page can follow", () => {
     await page.getByRole("button", { name: "Save" }).click();
     await expect(row(page, "chen.wei.40")).toContainText("of 1.5 TB");
     await page.getByLabel("Search users").fill("nobody at all");
-    await expect(page.getByText("No user fits")).toBeVisible();
+    await expect(page.getByText("No users match")).toBeVisible();
   });
 });

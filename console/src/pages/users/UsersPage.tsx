@@ -106,7 +106,7 @@ export default function UsersPage() {
       ) : null}
       {synced && some && found.length === 0 && !users.busy ? (
         <Empty
-          title="No user fits"
+          title="No users match"
           action={
             <Button
               onClick={() => {

@@ -86,7 +86,7 @@ export function UsersTable(props: {
             <th scope="col" className={styles["pick"]}>
               <input
                 type="checkbox"
-                aria-label="Choose all"
+                aria-label="Select all"
                 checked={table.getIsAllRowsSelected()}
                 onChange={table.getToggleAllRowsSelectedHandler()}
               />

@@ -9,7 +9,7 @@ import styles from "./Figures.module.css";
 export function Figures(props: { node: string }) {
   const history = useHistory(props.node);
   if (history === undefined) {
-    return <p className={styles["none"]}>No figures yet</p>;
+    return <p className={styles["none"]}>No metrics yet</p>;
   }
   const { latest } = history;
   const memory = latest.memoryTotalBytes > 0 ? latest.memoryUsedBytes / latest.memoryTotalBytes : 0;
@@ -17,7 +17,7 @@ export function Figures(props: { node: string }) {
   const traffic = rate(latest.rxBytesPerSecond + latest.txBytesPerSecond);
   return (
     <div className={styles["figures"]}>
-      <Load name="CPU" label="Processor" share={latest.cpu} text={percent(latest.cpu)} />
+      <Load name="CPU" label="CPU" share={latest.cpu} text={percent(latest.cpu)} />
       <Load name="Mem" label="Memory" share={memory} text={memoryText} />
       <div className={styles["traffic"]}>
         <div className={styles["spark"]}>

@@ -30,7 +30,7 @@ export function MasterCard(props: CardProps & { node: Node }) {
         {node.zone ? <span> · {node.zone}</span> : null}
       </p>
       <p className={styles["line"]}>
-        {history ? `CPU ${percent(history.latest.cpu)}` : "No figures yet"}
+        {history ? `CPU ${percent(history.latest.cpu)}` : "No metrics yet"}
         {node.status.version ? <span> · {node.status.version}</span> : null}
       </p>
     </article>
