@@ -158,6 +158,9 @@ public final class Cli {
                             helped(sub);
                         });
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, Examples::of);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        line.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListRenderer::render);
     }
 
     private static Path path(String text) {

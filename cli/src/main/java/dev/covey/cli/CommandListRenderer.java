@@ -1,0 +1,60 @@
+package dev.covey.cli;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Help;
+
+/** Renders the subcommands in {@code --help}: one sentence each, grouped at the top level. */
+final class CommandListRenderer {
+    private record Group(String heading, String commands) {}
+
+    private static final List<Group> GROUPS =
+            List.of(
+                    new Group(
+                            "Cluster and nodes",
+                            "status nodes masters links top events cluster node master join-info"
+                                    + " quorum standby address"),
+                    new Group("VPN", "inbound route user"),
+                    new Group(
+                            "Instances",
+                            "instance image flavor network keypair loadbalancer cloud"),
+                    new Group(
+                            "Administration",
+                            "admin token audit backup cert mail webhook operation operations"),
+                    new Group(
+                            "This machine",
+                            "up create join server doctor reconnect leave uninstall login logout"
+                                    + " completion help"));
+
+    private CommandListRenderer() {}
+
+    static String render(Help help) {
+        Map<String, Help> remaining = new LinkedHashMap<>(help.subcommands());
+        StringBuilder text = new StringBuilder();
+        if (help.commandSpec().parent() == null) {
+            GROUPS.forEach(
+                    group ->
+                            text.append(
+                                    section(
+                                            group.heading(),
+                                            List.of(group.commands().split(" ")),
+                                            remaining)));
+        }
+        return text + section("Commands", List.copyOf(remaining.keySet()), remaining);
+    }
+
+    /** Removes the commands that it renders from {@code remaining}. */
+    private static String section(String heading, List<String> names, Map<String, Help> remaining) {
+        StringBuilder rows = new StringBuilder();
+        for (String name : names) {
+            Help command = remaining.remove(name);
+            if (command != null) {
+                String description =
+                        String.join(" ", command.commandSpec().usageMessage().description());
+                rows.append("  %-13s %s%n".formatted(name, description.split("(?<=\\.) ", 2)[0]));
+            }
+        }
+        return rows.isEmpty() ? "" : "%n%s:%n%s".formatted(heading, rows);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.covey.dist.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.cli.Cli;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
+
+final class TopLevelHelpTest {
+    @Test
+    void everyCommandIsInAGroupWithOneWholeSentence() {
+        var commands = Cli.commands(InstantSource.system());
+        NodeCommandLine.addTo(commands);
+        String help = Cli.commandLine("0", commands).getUsageMessage();
+        assertThat(help).contains("VPN:", "This machine:").doesNotContain("Commands:");
+        commands.keySet()
+                .forEach(
+                        name ->
+                                assertThat(help)
+                                        .containsPattern("(?m)^  " + name + " +[A-Z].{1,62}\\.$"));
+    }
+}
