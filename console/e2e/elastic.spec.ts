@@ -12,13 +12,13 @@ test("an elastic cluster is made, gets another image, and is deleted", async ({ 
   await expect(dialogOf(page)).toContainText("a number from 1 to 65535");
   await page.getByLabel("Load balancer port").fill("8000");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
+  await expect(dialogOf(page)).toContainText("The instances are healthy");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(web).toContainText(":8000");
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "New image…" }).click();
   await page.getByRole("button", { name: "Roll out" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
+  await expect(dialogOf(page)).toContainText("The instances are healthy");
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();

@@ -14,7 +14,7 @@ export function watch(world: World, kinds: string[], req: Incoming, res: Outgoin
   });
   const send = (event: string, data: unknown, id?: number) =>
     res.write(frame(world, event, data, id));
-  // The mock keeps no history: who has missed something begins anew.
+  // The mock keeps no history: who has missed something begins again.
   const seen = req.headers["last-event-id"];
   if (seen !== undefined && seen !== String(world.revision)) {
     send("resync", {});

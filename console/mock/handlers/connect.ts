@@ -56,7 +56,7 @@ export function connect(
   return operation;
 }
 
-/** Tries again from the first stage, with the login that was given anew. */
+/** Tries again from the first stage, with the login that was given again. */
 export function connectAgain(world: World, row: Row, server: Record<string, unknown>): Row {
   const parameters = row["parameters"] as Record<string, string>;
   const body = { name: parameters["name"], zone: parameters["zone"], role: parameters["roles"] };

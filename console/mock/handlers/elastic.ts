@@ -5,7 +5,7 @@ import { view } from "../views.ts";
 import type { Row, World } from "../world.ts";
 import { type Scale, checkScale, within } from "./scale.ts";
 
-/** Makes an elastic cluster whose instances answer a moment later. */
+/** Makes an elastic cluster whose instances are healthy a moment later. */
 export const createElastic: Handler = ({ world, body, actor }) => {
   const { name: _, cloud, image: said, flavor, provider: __, bastionImage: ___, ...rest } = body;
   const name = checkName(world, "clusters", body["name"]);
@@ -110,9 +110,9 @@ function rollout(world: World, cluster: Row, actor: string): Row {
     status: {
       state: "Succeeded",
       attempt: 1,
-      stages: [stage("The instances answer", "Succeeded", "")],
+      stages: [stage("The instances are healthy", "Succeeded", "")],
       log: [],
-      result: "All instances answer.",
+      result: "All instances are healthy.",
     },
   });
 }

@@ -41,7 +41,7 @@ describe("who has asked to be let in", () => {
       /^Approved by anna\..*asks the next time/,
     );
     expect(outcomeOf(joinRequest("x", { ...by, decision: "rejected" }))).toMatch(
-      /^Rejected by anna\..*asks anew.*Revoke/,
+      /^Rejected by anna\..*asks again.*Revoke/,
     );
   });
 });

@@ -45,7 +45,7 @@ export function outcomeOf(request: JoinRequest): string | undefined {
     case "rejected":
       return (
         `Rejected by ${who(request.decidedBy)}. Its join command ends; who runs the line again ` +
-        "asks anew. Revoke the join string to keep them out."
+        "asks again. Revoke the join string to keep them out."
       );
     case "waiting":
       return undefined;

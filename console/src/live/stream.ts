@@ -22,7 +22,7 @@ export interface StreamOptions {
 export interface Stream {
   /** Tries now instead of at the end of the pause. */
   retry(): void;
-  /** Forgets the position and connects anew: the server asked for it. */
+  /** Forgets the position and connects again: the server asked for it. */
   restart(): void;
   stop(): void;
 }

@@ -7,7 +7,7 @@ const SILENCE_MILLIS = 15_000;
 const LOOK_MILLIS = 8_000;
 
 /**
- * Connects anew where an open stream is of no use: after a change of the active master another one
+ * Connects again where an open stream is of no use: after a change of the active master another one
  * has the figures, and without quorum nothing tells when it is back.
  */
 export function useLiveness(noQuorum: boolean): void {

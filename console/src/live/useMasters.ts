@@ -6,7 +6,7 @@ import type { Masters, Node } from "~/api/types/cluster";
 import { useItems, useLive } from "./hooks";
 
 /**
- * The Raft group, which no stream carries. Asked again when the stream has opened anew and when it
+ * The Raft group, which no stream carries. Asked again when the stream has opened again and when it
  * tells of something that a change of masters brings with it: a node, an event; never by time.
  */
 export function useMasters(): Masters | undefined {

@@ -24,7 +24,7 @@ export class Page extends Locator {
     super("page", () => [document.body]);
   }
 
-  /** Mounts the console anew at that address. */
+  /** Mounts the console again at that address. */
   async goto(path: string): Promise<void> {
     this.close();
     history.replaceState(null, "", path);

@@ -25,7 +25,7 @@ document.addEventListener(
 );
 
 /**
- * A query that runs anew each time it is used. It has the method names of Playwright's locator, so
+ * A query that runs again each time it is used. It has the method names of Playwright's locator, so
  * a test can move between the layers. It finds only elements that the markup does not hide.
  */
 export class Locator {

@@ -255,7 +255,7 @@ export interface JoinRequest {
   fingerprint: string;
   /** The address that it asked from. */
   from: string;
-  /** After it, the machine must ask anew. */
+  /** After it, the machine must ask again. */
   expiresAt: string;
   decision: "waiting" | "approved" | "rejected";
   /** Empty while nobody has decided. */

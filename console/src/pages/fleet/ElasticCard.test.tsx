@@ -24,7 +24,7 @@ test("an elastic cluster has a network, a bastion and a measure of its own", asy
   await bastion.click();
   await choose(page, "Image of the bastion", "web");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
+  await expect(dialogOf(page)).toContainText("The instances are healthy");
   await page.getByRole("button", { name: "Close" }).click();
   const chat = page.getByRole("article").filter({ hasText: "chat" });
   await expect(chat).toContainText("10.200.0.11");
@@ -80,7 +80,7 @@ test("an elastic cluster is given another network and no bastion", async ({ page
   await choose(page, "Private network", "None");
   await expect(page.getByRole("switch", { name: "Bastion" })).toBeDisabled();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
+  await expect(dialogOf(page)).toContainText("The instances are healthy");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(shop).not.toContainText("ssh -J");
 });

@@ -28,7 +28,7 @@ export function useRun(): (instance: Instance, running: boolean) => void {
   );
 }
 
-/** Has an instance started anew, and says what came of it. */
+/** Has an instance started again, and says what came of it. */
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
     call(paths.restartInstance(instance.id), { method: "POST", requestId: newRequestId() }).then(

@@ -61,7 +61,7 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
     }
   }
 
-  // What needed a code needs a new one: it is started anew.
+  // What needed a code needs a new one: it is started again.
   const again =
     (item.status.state === "Failed" || item.status.state === "Cancelled") &&
     item.confirmation === undefined;

@@ -30,7 +30,7 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
   await page.getByLabel("Capacity per instance").fill("500");
   await page.getByLabel("Max").fill("4");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances answer");
+  await expect(dialogOf(page)).toContainText("The instances are healthy");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("article").filter({ hasText: "mail" })).toContainText("north");
   await page.getByRole("button", { name: "Actions for mail" }).click();

@@ -18,7 +18,7 @@ export function ClusterSettings() {
   return self === undefined ? (
     <Skeleton rows={3} />
   ) : (
-    // A change of another's starts the form anew.
+    // A change of another's starts the form again.
     <Form key={self.revision} self={self} />
   );
 }
@@ -101,5 +101,5 @@ function Form(props: { self: Cluster }) {
 }
 
 function nothing(): void {
-  // The form stays; the new revision starts it anew.
+  // The form stays; the new revision starts it again.
 }

@@ -42,7 +42,7 @@ export function Mail() {
           <FormProblem problem={problem} fields={[]} />
         </div>
       )}
-      {/* A change of another's starts the form anew. */}
+      {/* A change of another's starts the form again. */}
       <MailForm key={self.revision} self={self} />
     </Card>
   );

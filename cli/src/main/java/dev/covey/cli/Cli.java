@@ -226,7 +226,7 @@ public final class Cli {
                             refusal.exit());
             case ProblemException problem ->
                     said(line, problem.problem().message(), ExitCode.of(problem.problem()));
-            default -> said(line, "This should not have happened: " + e, ExitCode.FAILED);
+            default -> said(line, "Internal error: " + e, ExitCode.FAILED);
         };
     }
 

@@ -36,8 +36,8 @@ public final class Check {
         that(
                 value.length() <= 63 && NAME.matcher(value).matches() && !value.endsWith(" "),
                 field,
-                "1-63 letters, digits, symbols, blanks or ._@-, starting with one of the first"
-                        + " three",
+                "1-63 letters, digits, symbols, spaces or ._@-, starting with a letter, digit or"
+                        + " symbol",
                 value);
     }
 

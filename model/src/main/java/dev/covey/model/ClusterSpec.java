@@ -51,7 +51,7 @@ public record ClusterSpec(
                 Stream.of(self, remote.isPresent(), elastic.isPresent()).filter(is -> is).count()
                         == 1,
                 "self",
-                "one's own cluster, a linked one or an elastic one",
+                "this cluster, a linked cluster or an elastic cluster",
                 "several of these");
     }
 

@@ -33,7 +33,7 @@ public record DnsName(
         Check.that(
                 KEY_NAME.matcher(keyName).matches() && !keyName.contains(".."),
                 "keyName",
-                "the name that the DNS server has for the key",
+                "the name of the key on the DNS server",
                 keyName);
         Check.that(
                 ALGORITHM.matcher(algorithm).matches(),

@@ -66,19 +66,23 @@ public record ElasticSpec(
         Check.that(
                 dnsName.isEmpty() || dnsName.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
                 "dnsName",
-                "one label, such as shop; whole names are domains ('covey cluster domain add')",
+                "one label, such as shop; for a full domain name, use 'covey cluster domain add'",
                 dnsName);
         Check.that(
                 bastion.isEmpty() || !member.setting().keypair().isEmpty(),
                 "keypair",
-                "one that can log in to the bastion",
+                "a key pair for logging in to the bastion",
                 "none");
         Check.that(
                 bastion.isEmpty() || !member.setting().network().isEmpty(),
                 "backendNetwork",
-                "one that the bastion leads to",
+                "a network for the bastion to connect to",
                 "none");
-        Check.that(member.ports().isEmpty(), "ports", "none: members get their own", "some");
+        Check.that(
+                member.ports().isEmpty(),
+                "ports",
+                "none: ports are allocated per instance",
+                "some");
     }
 
     /** Whether its instances are servers of a cloud, and not containers on workers. */
@@ -151,7 +155,7 @@ public record ElasticSpec(
                     "none with protocol tcp",
                     healthPath);
             Check.port("tlsPort", tlsPort);
-            Check.that(tlsPort != port, "tlsPort", "another port than " + port, tlsPort);
+            Check.that(tlsPort != port, "tlsPort", "a port other than " + port, tlsPort);
             Check.that(
                     !onlyTls || protocol == Protocol.HTTP,
                     "onlyTls",
@@ -217,7 +221,7 @@ public record ElasticSpec(
             Check.that(
                     canary == 0 || mode == Mode.ROLLING,
                     "rollout.canary",
-                    "0 with mode lazy, which replaces none",
+                    "0 with mode lazy, which replaces no instances",
                     canary);
         }
     }

@@ -39,7 +39,7 @@ public record HostAlert(Cause cause, String text) {
             case MACHINE_PAUSED ->
                     "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the"
                             + " node.";
-            case CORE_RESTARTED -> "Apps reconnect by themselves.";
+            case CORE_RESTARTED -> "Apps reconnect automatically.";
             case DISK_SLOW ->
                     "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";
             case DISK_LOW, DISK_FULL ->

@@ -116,7 +116,13 @@ public record InstanceSpec(
         }
         command = List.copyOf(command);
         Check.most("command", command.size(), MOST_WORDS);
-        command.forEach(word -> Check.that(isText(word), "command", "short words", "another"));
+        command.forEach(
+                word ->
+                        Check.that(
+                                isText(word),
+                                "command",
+                                "arguments of at most 4096 characters without NUL",
+                                "another"));
         environment = Map.copyOf(environment);
         Check.most("environment", environment.size(), MOST_WORDS);
         for (String name : environment.keySet()) {
@@ -128,8 +134,8 @@ public record InstanceSpec(
         Check.that(
                 ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
                 "ports",
-                "each port of the worker once",
-                "one twice");
+                "unique worker ports",
+                "a duplicate");
     }
 
     /** Whether an instance can be given this: a text that is not endless. */

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param keyPin SHA-256 of its public key, hex: what both sides compare, and by which it is known
  *     when it asks again
  * @param from the address that it asked from
- * @param expiresAt cluster time; after it, the machine must ask anew
+ * @param expiresAt cluster time; after it, the machine must ask again
  * @param decidedBy the administrator; empty while nobody has
  */
 public record JoinRequest(

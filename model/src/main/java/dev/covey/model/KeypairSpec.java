@@ -15,7 +15,7 @@ public record KeypairSpec(String publicKey) implements Spec {
                 publicKey.matches(
                         "(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
                 "publicKey",
-                "a public key as ssh-keygen writes it into a file with the ending .pub",
+                "a public key in OpenSSH format, as in a .pub file",
                 publicKey.startsWith("-----") ? "a private key" : publicKey);
     }
 }

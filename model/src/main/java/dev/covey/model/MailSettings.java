@@ -56,13 +56,13 @@ public record MailSettings(
         Check.that(
                 security != Security.NONE || LOOPBACK.matcher(server).matches(),
                 "security",
-                "starttls or tls, unless the server is this machine's own, such as 127.0.0.1",
+                "starttls or tls, unless the server is a loopback address such as 127.0.0.1",
                 "none");
         Check.text("user", user, 0, 255);
         Check.that(
                 user.isEmpty() == password.isEmpty(),
                 "password",
-                "given with a user, and only then",
+                "set together with a user",
                 user.isEmpty() ? "given" : "missing");
         address("from", from);
         to = List.copyOf(to);
@@ -74,7 +74,7 @@ public record MailSettings(
         Check.that(
                 value.length() <= LONGEST_ADDRESS && ADDRESS.matcher(value).matches(),
                 field,
-                "a mail address such as ops@example.org",
+                "an email address such as ops@example.org",
                 value);
     }
 }

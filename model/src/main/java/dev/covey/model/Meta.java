@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Who a resource is.
  *
- * @param id unique for ever within its kind
+ * @param id unique forever within its kind
  * @param name a label people use; unique within its kind, may change
  * @param generation raised by one with every change of the specification; starts at 1
  * @param createdAt cluster time

@@ -47,7 +47,7 @@ public record NodeSpec(
         Check.that(
                 !roles.contains(Role.OBSERVER) || roles.contains(Role.MASTER),
                 "roles",
-                "an observer to be a master",
+                "master as well if the node is an observer",
                 roles);
         Check.text("zone", zone, 0, 63);
         links = List.copyOf(links);
@@ -56,7 +56,7 @@ public record NodeSpec(
         Check.that(
                 links.stream().map(Link::number).distinct().count() == links.size(),
                 "links",
-                "each number once",
+                "unique link numbers",
                 links.stream().map(Link::number).toList());
         Check.host("publicAddress", publicAddress);
         Check.that(

@@ -54,7 +54,7 @@ public sealed interface Problem {
         @Override
         public String message() {
             String article = "aeio".indexOf(kind.word().charAt(0)) < 0 ? "a " : "an ";
-            return "There is %s%s '%s' already. Choose another name."
+            return "There is already %s%s '%s'. Choose another name."
                     .formatted(article, kind.word(), name);
         }
     }
@@ -68,7 +68,7 @@ public sealed interface Problem {
 
         @Override
         public String message() {
-            return "Expected %s at revision %d, but it is at %d. Read it again and repeat."
+            return "Expected %s at revision %d, but it is at %d. Read it again and retry."
                     .formatted(key, expected, found);
         }
     }
@@ -115,7 +115,7 @@ public sealed interface Problem {
 
         @Override
         public String message() {
-            return "The outcome is not known: it may have been done. Ask again with request id '"
+            return "The outcome is unknown: the request may have succeeded. Retry with request id '"
                     + requestId
                     + "'.";
         }

@@ -20,7 +20,8 @@ public record RemoteCluster(List<Endpoint> addresses, String caDigest, Optional<
         Check.that(
                 caDigest.matches("[0-9a-f]{64}"),
                 "caDigest",
-                "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
+                "sha256: and 64 hexadecimal digits, as printed by 'covey cluster show' on that"
+                        + " cluster",
                 caDigest);
     }
 

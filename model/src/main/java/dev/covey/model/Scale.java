@@ -52,8 +52,8 @@ public record Scale(
             throw new ProblemException(
                     new Problem.Invalid(
                             "scaleBy",
-                            "cpu, or what fills an instance, such as requests:100 a second or"
-                                    + " connections:500",
+                            "cpu, or the capacity of one instance, such as requests:100 (per"
+                                    + " second) or connections:500",
                             text));
         }
     }
@@ -65,18 +65,18 @@ public record Scale(
         Check.that(
                 growAbove >= 0.05 && growAbove <= 1,
                 "scaleOutThreshold",
-                "a share from 0.05 to 1",
+                "a fraction from 0.05 to 1",
                 growAbove);
         Check.that(
                 shrinkBelow >= 0 && shrinkBelow < growAbove,
                 "scaleInThreshold",
-                "a share from 0 to less than scaleOutThreshold, " + growAbove,
+                "a fraction from 0 to less than scaleOutThreshold, " + growAbove,
                 shrinkBelow);
         Check.range("scaleBy", full, 1, FULLEST);
         Check.that(
                 fixed == 0 || (fixed >= least && fixed <= most),
                 "fixedSize",
-                "a number from %d to %d, or 0 to go by their load".formatted(least, most),
+                "a number from %d to %d, or 0 to scale by load".formatted(least, most),
                 fixed);
         Check.most("schedules", periods.size(), MOST_PERIODS);
         periods = periods.stream().map(text -> Period.parse(text).toString()).toList();

@@ -65,7 +65,7 @@ public record Setting(
         Check.that(
                 address.isEmpty() || (cloud.isEmpty() && !network.isEmpty()),
                 "address",
-                "none outside of a network of workers",
+                "empty unless the instance is in a private network on the workers",
                 address);
     }
 

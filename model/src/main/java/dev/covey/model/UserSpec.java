@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * An account of the VPN.
  *
- * @param number small and unique for ever: the account's name inside the cores
+ * @param number small and unique forever: the account's name inside the cores
  * @param enabled false: disabled by an administrator
  * @param dataLimitBytes 0 for unlimited
  * @param usedOffsetBytes what a reset or top-up takes off the counted bytes

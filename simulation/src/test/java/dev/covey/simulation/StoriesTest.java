@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each story must end in the log that is kept beside it. {@code -Drewrite} writes the logs anew:
+ * Each story must end in the log that is kept beside it. {@code -Drewrite} writes the logs again:
  * only commit the changes if you understand them.
  */
 final class StoriesTest {

@@ -135,7 +135,7 @@ final class EtcdQuorum implements Quorum {
                     if (node.equals(local.node())) {
                         throw conflict(
                                 "quorum_unsafe",
-                                "Expected another member than the leader. Transfer the leadership"
+                                "Expected a member other than the leader. Transfer the leadership"
                                         + " first.");
                     }
                     if (local.members().containsKey(node)) {
@@ -154,7 +154,7 @@ final class EtcdQuorum implements Quorum {
         if (healthy <= rest.size() / 2) {
             throw conflict(
                     "quorum_unsafe",
-                    "Expected the masters that remain to go on, but only %d of %d answer. Bring them back first."
+                    "Expected the remaining masters to keep a quorum, but only %d of %d respond. Bring the others back first."
                             .formatted(healthy, rest.size()));
         }
     }
@@ -187,7 +187,7 @@ final class EtcdQuorum implements Quorum {
 
     private void handOver(String node) {
         if (entry(node).getLearner() || peers.state(node).status().getWitness()) {
-            throw conflict("not_a_standby", "Expected '" + node + "' to be a master that votes.");
+            throw conflict("not_a_standby", "Expected '" + node + "' to be a voting master.");
         }
         requireCaughtUp(node);
         transfer = new CompletableFuture<>();
@@ -217,7 +217,9 @@ final class EtcdQuorum implements Quorum {
         if (!eventually(() -> caughtUp(node))) {
             throw conflict(
                     "not_caught_up",
-                    "Expected '" + node + "' to have caught up, but it lags or does not answer.");
+                    "Expected '"
+                            + node
+                            + "' to have caught up, but it is lagging or not responding.");
         }
     }
 
@@ -247,7 +249,8 @@ final class EtcdQuorum implements Quorum {
             return CompletableFuture.failedFuture(
                     conflict(
                             "quorum_changing",
-                            "Expected no other change of the masters. Try again in a moment."));
+                            "Another change to the masters is in progress. Try again in a"
+                                    + " moment."));
         }
         return CompletableFuture.completedFuture(action)
                 .thenAcceptAsync(this::runAsLeader, tasks::deliver)
@@ -258,7 +261,8 @@ final class EtcdQuorum implements Quorum {
         try {
             local.refresh();
             if (!local.leads()) {
-                throw conflict("not_leader", "Expected this master to lead, but it does not.");
+                throw conflict(
+                        "not_leader", "Expected this master to be the leader, but it is not.");
             }
             action.run();
         } catch (CompletionException e) {

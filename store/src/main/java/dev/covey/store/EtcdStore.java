@@ -122,7 +122,7 @@ public final class EtcdStore implements Store, AutoCloseable {
             throw new ProblemException(
                     new Problem.Failed(
                             "store_damaged",
-                            "Expected a sound database in %s, but: %s. This is its only copy. Put the files back, or see 'covey backup restore --help'."
+                            "Expected an intact database in %s, but: %s. This is its only copy. Restore the files, or see 'covey backup restore --help'."
                                     .formatted(local.config.directory(), damage)));
         }
         try {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the local etcd running: creates or joins the database, restarts after a crash, waits out a
- * full disk, and starts from scratch when the leader has admitted this node anew. For one thread.
+ * full disk, and starts from scratch when the leader has admitted this node again. For one thread.
  */
 final class EtcdSupervisor {
 
@@ -135,7 +135,7 @@ final class EtcdSupervisor {
         } else if (leader.filter(this::admits).isPresent()) {
             flags.add("--join=" + String.join(",", leader.orElseThrow().getMembersMap().keySet()));
         } else {
-            trouble = "This node has no copy of the database and waits for the active master.";
+            trouble = "This node has no copy of the database and is waiting for the active master.";
             return;
         }
         starts++;
@@ -155,7 +155,7 @@ final class EtcdSupervisor {
     private void countCrash() {
         if (process.hasCrashed()) {
             String error = process.lastError();
-            LOG.warn("etcd ended and starts again: {}", error);
+            LOG.warn("etcd exited; restarting it: {}", error);
             if (++crashes >= CRASHES_UNTIL_DAMAGED) {
                 local.setCrashLoop(error);
                 trouble = "The database cannot start: " + error;
@@ -176,7 +176,7 @@ final class EtcdSupervisor {
                             ? START_TIMEOUT
                             : local.record.electionTimeout().multipliedBy(10);
             if (clock.since(answeredAt).compareTo(limit) > 0) {
-                LOG.warn("etcd has not answered for {} s and starts again", limit.toSeconds());
+                LOG.warn("etcd has not responded for {} s; restarting it", limit.toSeconds());
                 stop();
             }
             return;

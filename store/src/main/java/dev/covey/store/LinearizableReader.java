@@ -104,6 +104,6 @@ final class LinearizableReader {
     }
 
     private static UnavailableException noQuorum() {
-        return new UnavailableException("no majority of the masters answers");
+        return new UnavailableException("a majority of the masters is not reachable");
     }
 }

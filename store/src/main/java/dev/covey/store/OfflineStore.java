@@ -112,14 +112,14 @@ public record OfflineStore(Path program, String node) {
             throw new ProblemException(
                     new Problem.Failed(
                             "store_unusable",
-                            "Expected to write a database to %s, but: %s. Check the disk, then repeat."
+                            "Expected to write a database to %s, but: %s. Check the disk, then try again."
                                     .formatted(directory, e.getMessage())));
         } finally {
             StoreDirectory.deleteTree(empty.root());
         }
     }
 
-    /** A member that was admitted anew has more in its previous copy until it has caught up. */
+    /** A member that was admitted again has more in its previous copy until it has caught up. */
     private static Path completeCopy(StoreDirectory directory) {
         boolean catchingUp =
                 new MemberRecord(directory.root(), TIMEOUT).membership().catchUpTo() > 0;

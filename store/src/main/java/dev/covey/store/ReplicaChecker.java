@@ -75,9 +75,9 @@ final class ReplicaChecker {
                 ? Optional.of(
                         new Problem.Conflict(
                                 "duplicate_member",
-                                "Expected this master to run once, but the original still answers"
-                                    + " at its address. To make this copy a node of its own, run"
-                                    + " 'covey uninstall --yes' here and join anew."))
+                                "Expected this master to run once, but the original still responds"
+                                        + " at its address. To make this copy a separate node, run"
+                                        + " 'covey uninstall --yes' here and join again."))
                 : Optional.empty();
     }
 

@@ -60,7 +60,7 @@ public final class Balancing implements Loop.Step {
             }
             return status.setState("active").addAllMembers(proxy.serve(balancer)).build();
         } catch (ProxyException e) {
-            LOG.debug("port {} is not served", balancer.getPort(), e);
+            LOG.debug("the load balancer on port {} is not serving", balancer.getPort(), e);
             return status.setState("failed").setWhy(String.valueOf(e.getMessage())).build();
         }
     }

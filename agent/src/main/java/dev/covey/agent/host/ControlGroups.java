@@ -131,7 +131,7 @@ public final class ControlGroups {
                         below,
                         DEEPEST,
                         (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
-            return all.findFirst().orElseThrow(() -> new IOException("no group of " + container));
+            return all.findFirst().orElseThrow(() -> new IOException("no cgroup for " + container));
         } catch (UncheckedIOException e) {
             throw e.getCause(); // a group went while it was passed
         }

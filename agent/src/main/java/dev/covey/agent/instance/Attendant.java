@@ -42,7 +42,9 @@ public final class Attendant implements Errands {
                         if (isFree) {
                             attend(errand, master, reply);
                         } else {
-                            reply.failed("Too many people are busy on its worker. Try later.");
+                            reply.failed(
+                                    "Too many requests are running on the worker. Try again"
+                                            + " later.");
                         }
                     } catch (IOException e) {
                         // Who asked has gone.
@@ -82,7 +84,7 @@ public final class Attendant implements Errands {
                     images.pull(errand.getPull(), reply);
                     reply.ended(0);
                 }
-                case TASK_NOT_SET -> reply.failed("Its worker runs an older version.");
+                case TASK_NOT_SET -> reply.failed("The worker runs an older version of Covey.");
             }
         } catch (EngineException e) {
             reply.failed(String.valueOf(e.getMessage()));
@@ -113,7 +115,7 @@ public final class Attendant implements Errands {
                 gone = true;
             }
             if (gone) {
-                throw new IOException("nobody listens any more");
+                throw new IOException("the caller has disconnected");
             }
         }
 

@@ -43,7 +43,7 @@ public final class Disks implements Loop.Step {
             try {
                 written.putAll(engine.written());
             } catch (EngineException e) {
-                LOG.warn("nobody knows what instances write: {}", e.getMessage());
+                LOG.warn("cannot measure the disk usage of instances: {}", e.getMessage());
             }
         }
         return LOOK;
@@ -59,7 +59,7 @@ public final class Disks implements Loop.Step {
         if (bytes != null && most > 0 && bytes > most) {
             engine.stop(instance.getId());
             throw new EngineException(
-                    "It wrote %d MB, and its flavor gives it %d MB of disk: it is stopped."
+                    "The instance was stopped because it wrote %d MB and its flavor allows %d MB of disk."
                             .formatted(bytes / MEGABYTE, most / MEGABYTE));
         }
     }

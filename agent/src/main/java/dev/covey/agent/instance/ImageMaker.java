@@ -68,7 +68,7 @@ public record ImageMaker(Console console, Path directory) {
             Files.createDirectories(directory);
             return Files.createTempFile(directory, "image", ".tar");
         } catch (IOException e) {
-            throw new EngineException("This worker's disk fails: " + e.getMessage(), e);
+            throw new EngineException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
@@ -83,7 +83,7 @@ public record ImageMaker(Console console, Path directory) {
                     .setLength(Files.size(file))
                     .build();
         } catch (IOException e) {
-            throw new EngineException("This worker's disk fails: " + e.getMessage(), e);
+            throw new EngineException("Disk error on this worker: " + e.getMessage(), e);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -87,7 +87,7 @@ public final class Keeper implements Loop.Step {
      *
      * @param capacity what the machine has
      * @param inTouch whether a master takes this node's heartbeats
-     * @param restarts what people want to be started anew
+     * @param restarts what people want to be started again
      * @param permits what of singletons may run
      * @param gauge sees how busy they are
      * @param disks sees to it that they write no more than they may
@@ -181,14 +181,14 @@ public final class Keeper implements Loop.Step {
                 .filter(Engine.Container::running)
                 .ifPresent(_ -> neverStarted.remove(one.getId()));
         Trouble before = troubles.get(one.getId());
-        var anew = restarts.take(one.getId());
-        if (before != null && now - before.retryAt() < 0 && anew.isEmpty()) {
+        var again = restarts.take(one.getId());
+        if (before != null && now - before.retryAt() < 0 && again.isEmpty()) {
             return failed(one, before.why());
         }
         try {
             var container = Optional.ofNullable(containers.get(one.getId()));
-            if (anew.isPresent()) {
-                container = stopped(one, container, anew.get());
+            if (again.isPresent()) {
+                container = stopped(one, container, again.get());
             }
             String state = bring(one, container);
             boolean lately = before != null && now - before.retryAt() < LONGEST_PAUSE.toNanos();
@@ -198,7 +198,7 @@ public final class Keeper implements Loop.Step {
             return status(one, state, why(state));
         } catch (EngineException e) {
             String why = String.valueOf(e.getMessage());
-            LOG.warn("instance {} does not run: {}", one.getName(), why);
+            LOG.warn("instance {} is not running: {}", one.getName(), why);
             Trouble first = new Trouble(why, FIRST_PAUSE, now + FIRST_PAUSE.toNanos());
             troubles.put(one.getId(), before == null ? first : before.again(why, now));
             return failed(one, why);
@@ -209,11 +209,11 @@ public final class Keeper implements Loop.Step {
         return status(one, neverStarted.contains(one.getId()) ? "unstartable" : "failed", why);
     }
 
-    /** Ends what is to be started anew. */
+    /** Ends what is to be started again. */
     private Optional<Engine.Container> stopped(
             InstanceItem one, Optional<Engine.Container> container, CompletableFuture<String> asked)
             throws EngineException {
-        asked.complete(one.getRunning() ? "" : "It is stopped: start it.");
+        asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead.");
         if (!one.getRunning()) {
             return container;
         }
@@ -274,8 +274,9 @@ public final class Keeper implements Loop.Step {
 
     private static String why(String state) {
         return switch (state) {
-            case "preparing" -> "Its image is on its way.";
-            case "waiting" -> "It runs once the masters confirm that it runs nowhere else.";
+            case "preparing" -> "Downloading the image.";
+            case "waiting" ->
+                    "Waiting for the masters to confirm that the instance runs nowhere else.";
             default -> "";
         };
     }
@@ -295,7 +296,7 @@ public final class Keeper implements Loop.Step {
                 engine.stop(instance);
             }
             throw new EngineException(
-                    "Nothing would end it if this worker fell silent: " + e.getMessage(), e);
+                    "The singleton watchdog is unavailable on this worker: " + e.getMessage(), e);
         }
     }
 
@@ -303,7 +304,8 @@ public final class Keeper implements Loop.Step {
         try {
             permits.leash().holdOnly(containers);
         } catch (IOException e) {
-            throw new EngineException("This worker's memory is full: " + e.getMessage(), e);
+            throw new EngineException(
+                    "Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
         }
     }
 
@@ -311,7 +313,7 @@ public final class Keeper implements Loop.Step {
         try {
             named.name(wanted, said);
         } catch (IOException e) {
-            throw new EngineException("This worker's disk fails: " + e.getMessage(), e);
+            throw new EngineException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
@@ -337,7 +339,7 @@ public final class Keeper implements Loop.Step {
     }
 
     private static String left(List<String> forgotten) {
-        return "The cluster was restored and knows nothing of containers on this worker: %s. Save what you need of them, then delete them with podman or docker."
+        return "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
                 .formatted(forgotten.stream().map(each -> "covey-" + each).collect(joining(", ")));
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Instances that somebody wants to be started anew. Safe from any thread. */
+/** Instances that somebody wants to be started again. Safe from any thread. */
 public final class Restarts {
 
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(15);
@@ -32,12 +32,13 @@ public final class Restarts {
                 throw new EngineException(why);
             }
         } catch (TimeoutException e) {
-            throw new EngineException("Its worker is busy. Look again in a moment.", e);
+            throw new EngineException(
+                    "The worker is busy. Check the instance again in a moment.", e);
         } catch (ExecutionException e) {
             throw new EngineException(String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EngineException("This worker ends.", e);
+            throw new EngineException("This worker is shutting down.", e);
         }
     }
 

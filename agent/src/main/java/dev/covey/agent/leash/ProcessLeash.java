@@ -105,7 +105,7 @@ public final class ProcessLeash implements Leash {
             try {
                 write();
             } catch (IOException e) {
-                LOG.error("the leash cannot be told who may run, and will end them", e);
+                LOG.error("cannot pass the leases to the watchdog; it will stop the singletons", e);
             }
         }
     }
@@ -146,7 +146,7 @@ public final class ProcessLeash implements Leash {
                 started = true;
             }
             if (clock.getAsLong() - since > STARTED_WITHIN.toNanos()) {
-                throw new IOException("the process that would end it does not run");
+                throw new IOException("its process is not running");
             }
             Tasks.pause(LOOK);
         }
@@ -174,7 +174,7 @@ public final class ProcessLeash implements Leash {
         Path script = directory.resolve("leash.sh");
         try (InputStream in = ProcessLeash.class.getResourceAsStream("leash.sh")) {
             if (in == null) {
-                throw new IOException("the program is damaged: it has no leash.sh");
+                throw new IOException("the installation is damaged: leash.sh is missing");
             }
             Files.copy(in, script, StandardCopyOption.REPLACE_EXISTING);
         }
@@ -187,7 +187,7 @@ public final class ProcessLeash implements Leash {
                                         directory.toString(),
                                         home.toString()))
                         .toList();
-        LOG.info("starting the leash: {}", command);
+        LOG.info("starting the singleton watchdog: {}", command);
         Process process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)

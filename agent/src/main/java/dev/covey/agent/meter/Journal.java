@@ -164,7 +164,7 @@ public final class Journal implements Usage, AutoCloseable {
             case SEAL -> tally.seal(body);
             case KEEP -> tally.keep(body);
             case END -> tally.end();
-            default -> throw new IllegalStateException("a record of kind " + kind);
+            default -> throw new IllegalStateException("unknown record kind " + kind);
         }
     }
 
@@ -176,7 +176,7 @@ public final class Journal implements Usage, AutoCloseable {
                 apply(entry.kind(), UsageBatch.parseFrom(entry.body()));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the journal holds what no version wrote", e);
+            throw new IllegalStateException("the journal contains an invalid record", e);
         }
     }
 

@@ -54,13 +54,13 @@ public final class Meter implements Loop.Step {
             }
             report.warnings(SOURCE, damage());
         } catch (IOException e) {
-            LOG.error("traffic cannot be journalled", e);
+            LOG.error("cannot write the traffic journal", e);
             report.warnings(
                     SOURCE,
                     List.of(
                             "The node cannot write its traffic journal ("
                                     + e.getMessage()
-                                    + "); it goes on counting in memory. Look at its disk."));
+                                    + ") and is counting in memory. Check the disk."));
         }
         return INTERVAL;
     }
@@ -81,7 +81,7 @@ public final class Meter implements Loop.Step {
             }
             journal.seal();
         } catch (IOException e) {
-            LOG.error("the last reading cannot be journalled", e);
+            LOG.error("cannot write the final reading to the journal", e);
         }
     }
 
@@ -89,7 +89,7 @@ public final class Meter implements Loop.Step {
         try {
             return vitals.read(now);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("the machine's load cannot be read", e);
+            LOG.warn("cannot read the host metrics", e);
             return Vitals.NONE;
         }
     }
@@ -97,8 +97,8 @@ public final class Meter implements Loop.Step {
     private List<String> damage() {
         return journal.damaged()
                 ? List.of(
-                        "The node's traffic journal was damaged: up to the traffic since the last"
-                                + " report may be missing or doubled. Check the disk.")
+                        "The node's traffic journal was damaged. Traffic since the last report may"
+                                + " be missing or counted twice. Check the disk.")
                 : List.of();
     }
 }

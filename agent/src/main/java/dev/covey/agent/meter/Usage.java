@@ -13,7 +13,7 @@ public interface Usage {
 
     /**
      * A master has committed everything of a core up to a mark. A mark beyond what was ever sealed
-     * means that something was lost here: counting then starts anew behind the mark.
+     * means that something was lost here: counting then starts again behind the mark.
      */
     void committed(UsageMark mark) throws IOException;
 }

@@ -44,7 +44,7 @@ public final class Networking implements Loop.Step {
         try {
             names.settle(segments);
         } catch (IOException e) {
-            troubles.add("Instances do not know all names: " + e.getMessage());
+            troubles.add("Cannot update the instances' hosts files: " + e.getMessage());
         }
         report.warnings("networks", troubles);
         return segments.isEmpty() ? IDLE : LOOK;

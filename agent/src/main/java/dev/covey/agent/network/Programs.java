@@ -39,13 +39,13 @@ public record Programs(String path) {
             Said said = run(input, command);
             if (said.code() != 0) {
                 throw new TunnelException(
-                        "Expected '%s' to succeed, but: %s"
+                        "Command '%s' failed: %s"
                                 .formatted(String.join(" ", command), said.text()));
             }
             return said.text();
         } catch (IOException e) {
             throw new TunnelException(
-                    "Expected to run %s, but: %s. Install the packages wireguard-tools and nftables."
+                    "Cannot run %s: %s. Install the packages wireguard-tools and nftables."
                             .formatted(command[0], e.getMessage()),
                     e);
         }
@@ -74,7 +74,7 @@ public record Programs(String path) {
         try {
             byte[] said = process.getInputStream().readNBytes(MOST_SAID);
             if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("it does not end");
+                throw new IOException("timed out");
             }
             return new Said(process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
         } catch (InterruptedException e) {

@@ -91,7 +91,7 @@ public final class MasterBook {
         byte[] content = MastersList.content(other);
         if (!certificates.verify(
                 MastersList.HEADING, content, other.getSignature().toByteArray())) {
-            LOG.warn("a list of masters without a signature of the cluster's authority is ignored");
+            LOG.warn("ignoring a list of masters that the cluster's CA did not sign");
             return false;
         }
         boolean news = !other.getMastersList().equals(list.getMastersList());
@@ -99,7 +99,7 @@ public final class MasterBook {
         try {
             shelf.write(MastersList.text(other));
         } catch (ProblemException e) {
-            LOG.error("the list of masters cannot be saved", e);
+            LOG.error("cannot save the list of masters", e);
         }
         return news;
     }

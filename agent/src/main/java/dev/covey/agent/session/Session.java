@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The step machine that keeps a session with the active master: dials one master after another,
- * talks while the session lives, and begins anew when it ends. Steps come from one thread; messages
- * from any.
+ * talks while the session lives, and begins again when it ends. Steps come from one thread;
+ * messages from any.
  */
 public final class Session implements Loop.Step {
 
@@ -70,7 +70,7 @@ public final class Session implements Loop.Step {
      */
     public record Standing(boolean live, String master, String why) {}
 
-    /** Told once when the cluster has removed this node for ever. Must not block. */
+    /** Told once when the cluster has removed this node forever. Must not block. */
     @FunctionalInterface
     public interface Removal {
         /** The node is no member any more; {@code message} says why, for people. */
@@ -174,7 +174,7 @@ public final class Session implements Loop.Step {
             liveSince = now;
             duplicate = Optional.empty();
             standing = new Standing(true, standing.master(), "");
-            LOG.info("master {} takes this node", standing.master());
+            LOG.info("connected to master {}", standing.master());
         }
         return sleep;
     }
@@ -188,7 +188,7 @@ public final class Session implements Loop.Step {
         }
         if (round.isEmpty()) {
             notBefore = now + pause().toNanos();
-            standing = new Standing(false, "", "no address of a master is known");
+            standing = new Standing(false, "", "no master address is known");
             return Duration.ofNanos(notBefore - now);
         }
         Door door = round.getFirst();
@@ -270,7 +270,7 @@ public final class Session implements Loop.Step {
 
     /** Hangs up; nothing is dialled any more. */
     public void stop(long now) {
-        end("the agent stops", now);
+        end("the agent is stopping", now);
         removed = true;
     }
 }

@@ -154,7 +154,7 @@ public final class Talk {
         }
         Duration left = silence().minusNanos(now - lastHeard);
         if (!left.isPositive()) {
-            return new Verdict.End("it fell silent");
+            return new Verdict.End("it stopped responding");
         }
         if (now - heartbeatAt >= 0 || parts.permits().isUrgent()) {
             beat(now);
@@ -176,7 +176,7 @@ public final class Talk {
                         && kind != FromMaster.MessageCase.WELCOME
                         && kind != FromMaster.MessageCase.REFUSED;
         if (early) {
-            return new Verdict.End("it spoke before its welcome");
+            return new Verdict.End("it sent another message before its welcome");
         }
         switch (kind) {
             case WELCOME -> {
@@ -202,7 +202,7 @@ public final class Talk {
                     parts.probes()
                             .ifPresent(
                                     runner -> runner.start(message.getProbes(), probeReport::set));
-            case MESSAGE_NOT_SET -> LOG.debug("a message of a newer master is passed over");
+            case MESSAGE_NOT_SET -> LOG.debug("ignoring an unknown message from a newer master");
         }
         return AT_ONCE;
     }
@@ -246,7 +246,7 @@ public final class Talk {
             case APPLIED, PARTIAL -> askAt = Long.MIN_VALUE;
             case GAP -> askForAll(now);
             case TOO_LARGE -> {
-                return new Verdict.End("its assignments are larger than any cluster");
+                return new Verdict.End("its assignments exceed the size limit");
             }
         }
         return AT_ONCE;
@@ -324,7 +324,7 @@ public final class Talk {
         try {
             parts.usage().committed(mark);
         } catch (IOException e) {
-            LOG.error("a committed mark cannot be journalled", e);
+            LOG.error("cannot write a commit mark to the journal", e);
         }
     }
 
@@ -355,7 +355,7 @@ public final class Talk {
                                     .toList(),
                             trust.getReplaceKey());
         } catch (ProblemException e) {
-            LOG.error("what is to be believed is not taken up: {}", e.problem().message());
+            LOG.error("cannot update the trusted CAs: {}", e.problem().message());
         }
     }
 
@@ -379,7 +379,7 @@ public final class Talk {
                                     .filter(keys -> !keys.isEmpty())
                                     .map(ByteString::toByteArray));
         } catch (ProblemException e) {
-            LOG.error("a renewed certificate is not taken up: {}", e.problem().message());
+            LOG.error("cannot install the renewed certificate: {}", e.problem().message());
         }
     }
 

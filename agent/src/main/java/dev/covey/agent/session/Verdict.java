@@ -13,7 +13,7 @@ sealed interface Verdict {
     /** It is over; the list of masters has changed: ask its active one. */
     record AskAnother(String why) implements Verdict {}
 
-    /** It is over for ever. */
+    /** It is over forever. */
     record Removed(String why) implements Verdict {}
 
     /** Another machine runs as this node; the agent stays away for a long time. */

@@ -59,7 +59,7 @@ public final class ClusterTime {
         return known ? millis + (clock.nanos() - atNanos) / NANOS_PER_MILLI : 0;
     }
 
-    /** Raised each time a master corrected the estimate backwards: then dates are judged anew. */
+    /** Raised each time a master corrected the estimate backwards: then dates are judged again. */
     public synchronized int stepsBack() {
         return stepsBack;
     }

@@ -53,7 +53,7 @@ final class Roster {
         return expiries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(expiries.firstKey());
     }
 
-    /** Judges every date anew. */
+    /** Judges every date again. */
     void rearm() {
         expiries.clear();
         members.values().forEach(this::arm);

@@ -82,7 +82,7 @@ public final class Worker implements Loop.Step {
                 serve(now, clusterMillis, statuses);
             }
         } catch (DriverException e) {
-            LOG.debug("the driver refuses", e);
+            LOG.debug("the VPN driver failed", e);
             fail(String.valueOf(e.getMessage()), statuses);
         }
         report.items(INBOUND, statuses);
@@ -125,13 +125,13 @@ public final class Worker implements Loop.Step {
             }
             report.warnings(SOURCE, damage());
         } catch (IOException e) {
-            LOG.error("the desired state cannot be saved", e);
+            LOG.error("cannot save the desired state", e);
             report.warnings(
                     SOURCE,
                     List.of(
-                            "The node cannot save its work list ("
+                            "The node cannot save its assignments ("
                                     + e.getMessage()
-                                    + "): after a restart it would serve an older one. Look at its"
+                                    + ") and would use outdated ones after a restart. Check the"
                                     + " disk."));
         }
     }
@@ -139,8 +139,8 @@ public final class Worker implements Loop.Step {
     private List<String> damage() {
         return store.damaged()
                 ? List.of(
-                        "The node's work list on disk was damaged and an older state of it was"
-                                + " used until a master was reached. Check the disk.")
+                        "The node's assignment file was damaged, so it used older assignments until"
+                                + " it reached a master. Check the disk.")
                 : List.of();
     }
 
@@ -216,7 +216,7 @@ public final class Worker implements Loop.Step {
             return "";
         } catch (DriverException e) {
             String why = String.valueOf(e.getMessage());
-            LOG.warn("{} does not serve: {}", key, why);
+            LOG.warn("{} is not serving: {}", key, why);
             failures.put(key, Failure.after(failure, why, now));
             unsure = true;
             return why;

@@ -207,7 +207,7 @@ final class KeeperTest {
         assertThat(step()).isEqualTo("active");
         want(item(false));
         step();
-        assertThatThrownBy(() -> restarts.restart("a")).hasMessageContaining("start it");
+        assertThatThrownBy(() -> restarts.restart("a")).hasMessageContaining("Start it");
     }
 
     @Test
@@ -226,7 +226,7 @@ final class KeeperTest {
         disks.step(now);
         assertThat(step()).isEqualTo("failed");
         assertThat(engine.runs()).isFalse();
-        assertThat(report.whole().getItems(0).getWhy()).contains("wrote 7 MB", "gives it 5 MB");
+        assertThat(report.whole().getItems(0).getWhy()).contains("wrote 7 MB", "allows 5 MB");
         assertThat(step()).as("to make room in it").isEqualTo("active");
     }
 
@@ -293,7 +293,7 @@ final class KeeperTest {
         for (int i = 0; i < 20; i++) {
             step();
         }
-        assertThat(engine.containers).as("named anew, and then deleted").isEmpty();
+        assertThat(engine.containers).as("named again, and then deleted").isEmpty();
     }
 
     @Test

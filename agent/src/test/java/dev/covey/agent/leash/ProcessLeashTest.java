@@ -76,6 +76,6 @@ final class ProcessLeashTest {
     void withoutItsProcessNothingIsHeld() throws IOException {
         assertThatThrownBy(() -> leash(List.of("true")).tie("a", CONTAINER))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("does not run");
+                .hasMessageContaining("is not running");
     }
 }

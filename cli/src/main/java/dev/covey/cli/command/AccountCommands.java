@@ -16,7 +16,7 @@ public final class AccountCommands {
     private AccountCommands() {}
 
     /** Administrators. */
-    @Command(name = "admin", description = "Administrators: people who run the cluster.")
+    @Command(name = "admin", description = "Manages administrator accounts.")
     public static final class Admins {
 
         private static final String ALL = "/v1/admins";
@@ -33,10 +33,12 @@ public final class AccountCommands {
                     .list(connection.client().list(ALL), table, "There are no administrators.");
         }
 
-        @Command(name = "create", description = "Makes an administrator; prints a first password.")
+        @Command(
+                name = "create",
+                description = "Creates an administrator and prints an initial password.")
         void create(
                 @Mixin Connection connection,
-                @Parameters(paramLabel = "NAME", description = "What it is to be called.")
+                @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
                         String name,
                 @Option(
                                 names = "--role",
@@ -48,7 +50,7 @@ public final class AccountCommands {
             password(connection, made, name);
         }
 
-        @Command(name = "reset", description = "Gives an administrator a new password.")
+        @Command(name = "reset", description = "Resets an administrator's password.")
         void reset(
                 @Mixin Connection connection,
                 @Parameters(paramLabel = "ADMIN", description = "The administrator's name.")
@@ -69,7 +71,7 @@ public final class AccountCommands {
             connection.output().value(Cells.text(made.path("password")));
         }
 
-        @Command(name = "delete", description = "Deletes an administrator; their sessions end.")
+        @Command(name = "delete", description = "Deletes an administrator and ends their sessions.")
         void delete(
                 @Mixin Connection connection,
                 @Mixin Confirm confirm,
@@ -82,7 +84,7 @@ public final class AccountCommands {
     }
 
     /** API tokens. */
-    @Command(name = "token", description = "API tokens: how programs log in.")
+    @Command(name = "token", description = "Manages API tokens.")
     public static final class Tokens {
 
         private static final String ALL = "/v1/tokens";
@@ -105,10 +107,10 @@ public final class AccountCommands {
             connection.output().list(connection.client().list(ALL), table, "There are no tokens.");
         }
 
-        @Command(name = "create", description = "Makes a token and prints it, once.")
+        @Command(name = "create", description = "Creates a token. It is printed only once.")
         void create(
                 @Mixin Connection connection,
-                @Parameters(paramLabel = "NAME", description = "What it is to be called.")
+                @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
                         String name,
                 @Option(
                                 names = "--role",
@@ -119,7 +121,9 @@ public final class AccountCommands {
                 @Option(
                                 names = "--expires",
                                 paramLabel = "WHEN",
-                                description = "A date, or 90d; default: never.")
+                                description =
+                                        "Expiry date, or a duration such as 90d. Defaults to"
+                                                + " never.")
                         @Nullable String expires) {
             String at = expires == null ? null : Api.when(expires, clock).toString();
             var body = Api.body("name", name, "role", role, "expiresAt", at);
@@ -127,12 +131,12 @@ public final class AccountCommands {
             if (connection.output().machine()) {
                 connection.output().document(made);
             } else {
-                connection.output().note("The token is shown this once:");
+                connection.output().note("The token is shown only once:");
                 connection.output().value(Cells.text(made.path("token")));
             }
         }
 
-        @Command(name = "delete", description = "Deletes a token; it is refused at once.")
+        @Command(name = "delete", description = "Revokes a token immediately.")
         void delete(
                 @Mixin Connection connection,
                 @Mixin Confirm confirm,
@@ -144,7 +148,7 @@ public final class AccountCommands {
     }
 
     /** The audit list. */
-    @Command(name = "audit", description = "Who did what.")
+    @Command(name = "audit", description = "Shows the audit log.")
     public static final class Audit implements Runnable {
 
         @Mixin Connection connection = new Connection();
@@ -164,7 +168,7 @@ public final class AccountCommands {
                     .list(
                             connection.client().list("/v1/audit", last.items()),
                             table,
-                            "Nobody has done anything.");
+                            "The audit log is empty.");
         }
     }
 }

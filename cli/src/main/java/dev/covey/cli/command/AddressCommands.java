@@ -13,9 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Where the cluster is reached whichever master is active. */
-@Command(
-        name = "address",
-        description = "An address of the cluster that stays when the masters change.")
+@Command(name = "address", description = "Manages the cluster's stable address.")
 public final class AddressCommands {
 
     private static final String VIRTUAL_IP = "virtual-ip";
@@ -25,7 +23,7 @@ public final class AddressCommands {
     private static final String NOTHING =
             "Expected --virtual-ip, --dns-name, --dns-zone or --balancer, but none is.";
 
-    @Command(name = "show", description = "Shows what leads to the masters, and how that goes.")
+    @Command(name = "show", description = "Shows the stable addresses and their status.")
     void show(@Mixin Connection connection) {
         JsonNode address = connection.client().get(Api.cluster()).json().path("address");
         if (address.isMissingNode()) {
@@ -39,8 +37,8 @@ public final class AddressCommands {
     @Command(
             name = "set",
             description =
-                    "Sets a virtual IP, a DNS name, a DNS zone or a load balancer, or several of"
-                            + " them. What is left out stays.")
+                    "Sets a virtual IP, DNS name, DNS zone or load balancer. Omitted settings are"
+                            + " unchanged.")
     void set(@Mixin Connection connection, @Mixin Wish wish) {
         Map<String, ObjectNode> bodies = wish.bodies();
         if (bodies.isEmpty()) {
@@ -54,7 +52,7 @@ public final class AddressCommands {
                 .output()
                 .done(
                         answer.path("address"),
-                        "It is set up. 'covey address show' says how it goes.");
+                        "Address saved. Check its status with 'covey address show'.");
     }
 
     private static String path(String kind) {
@@ -75,13 +73,14 @@ public final class AddressCommands {
                 names = "--interface",
                 paramLabel = "NAME",
                 description =
-                        "The network interface that gets it; default: the one in its network.")
+                        "Network interface for the virtual IP. Defaults to the one on the same"
+                                + " subnet.")
         @Nullable String networkInterface;
 
         @Option(
                 names = "--dns-name",
                 paramLabel = "NAME",
-                description = "A name whose addresses are kept to those of the masters.")
+                description = "DNS name that Covey keeps pointed at the masters.")
         @Nullable String dnsName;
 
         @Option(
@@ -93,7 +92,7 @@ public final class AddressCommands {
         @Option(
                 names = "--tsig-key-file",
                 paramLabel = "FILE",
-                description = "The key for updates, as tsig-keygen writes it.")
+                description = "TSIG key for dynamic updates, in the format of tsig-keygen.")
         @Nullable Path keyFile;
 
         @Option(
@@ -105,13 +104,13 @@ public final class AddressCommands {
         @Option(
                 names = "--dns-port",
                 paramLabel = "PORT",
-                description = "Where masters answer DNS questions about --dns-zone; default: 53.")
+                description = "Port on which masters serve --dns-zone. Defaults to 53.")
         @Nullable Integer dnsPort;
 
         @Option(
                 names = "--balancer",
                 paramLabel = "HOST[:PORT]",
-                description = "Where a load balancer in front of the masters is reached.")
+                description = "Address of a load balancer in front of the masters.")
         @Nullable String balancer;
 
         /** What to send, by its place. */
@@ -142,9 +141,7 @@ public final class AddressCommands {
 
     @Command(
             name = "delete",
-            description =
-                    "The cluster is reached there no longer. Records in a DNS server stay as they"
-                            + " are.")
+            description = "Removes a stable address. Existing DNS records are not deleted.")
     void delete(@Mixin Connection connection, @Mixin Confirm confirm, @Mixin Unwanted unwanted) {
         Map<String, Boolean> all = new LinkedHashMap<>();
         all.put(VIRTUAL_IP, unwanted.virtualIp);
@@ -154,29 +151,29 @@ public final class AddressCommands {
         if (!all.containsValue(true)) {
             throw new Refusal(ExitCode.USAGE, NOTHING);
         }
-        confirm.ask("Let nobody reach the cluster there any more");
+        confirm.ask("Remove this cluster address");
         all.forEach(
                 (kind, chosen) -> {
                     if (chosen) {
                         connection.client().delete(path(kind));
                     }
                 });
-        connection.output().gone("address", "The cluster is reached there no longer.");
+        connection.output().gone("address", "Address removed.");
     }
 
     /** What leads to the masters no longer. */
     static final class Unwanted {
 
-        @Option(names = "--virtual-ip", description = "The active master gives it up.")
+        @Option(names = "--virtual-ip", description = "Release the virtual IP.")
         boolean virtualIp;
 
-        @Option(names = "--dns-name", description = "It is kept up to date no longer.")
+        @Option(names = "--dns-name", description = "Stop updating the DNS name.")
         boolean dnsName;
 
-        @Option(names = "--dns-zone", description = "Masters answer no DNS questions any more.")
+        @Option(names = "--dns-zone", description = "Stop serving the DNS zone.")
         boolean dnsZone;
 
-        @Option(names = "--balancer", description = "There is none any more.")
+        @Option(names = "--balancer", description = "Remove the load balancer address.")
         boolean balancer;
     }
 }

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Backups of the whole cluster. */
-@Command(name = "backup", description = "Backups: the whole cluster in one encrypted file.")
+@Command(name = "backup", description = "Creates and restores encrypted cluster backups.")
 public final class BackupCommands {
 
     private static final String ALL = "backups";
@@ -32,9 +32,9 @@ public final class BackupCommands {
     @Command(
             name = "schedule",
             description = {
-                "Says where backups go, how often, and their passphrase. What is left out stays.",
-                "No backup can be restored without the passphrase: keep it where the cluster is"
-                        + " not."
+                "Sets the backup destination, interval and passphrase. Omitted settings are"
+                        + " unchanged.",
+                "You need the passphrase to restore a backup. Store it outside the cluster."
             })
     void schedule(
             @Mixin Connection connection,
@@ -49,12 +49,14 @@ public final class BackupCommands {
             @Option(
                             names = "--every",
                             paramLabel = "TIME",
-                            description = "Such as 6h or 1d (the default); 0h for on demand only.")
+                            description =
+                                    "Interval, such as 6h. Defaults to 1d; 0h disables scheduled"
+                                            + " backups.")
                     @Nullable String every,
             @Option(
                             names = "--keep",
                             paramLabel = "N",
-                            description = "Delete older ones than the last N; default: 7.")
+                            description = "Number of backups to keep. Defaults to 7.")
                     @Nullable Integer keep) {
         ObjectNode body =
                 Api.body(
@@ -81,9 +83,7 @@ public final class BackupCommands {
         JsonNode changed = connection.client().patch(Api.of(ALL), body).json();
         connection
                 .output()
-                .done(
-                        changed,
-                        "Done. 'covey backup save' makes one now; 'covey backup list' shows.");
+                .done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
     }
 
     private static int hours(String every) {
@@ -95,20 +95,20 @@ public final class BackupCommands {
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
     }
 
-    @Command(name = "save", description = "Saves the cluster now.")
+    @Command(name = "save", description = "Backs up the cluster now.")
     void save(
             @Mixin Connection connection,
             @Mixin Follow follow,
             @Option(
                             names = "--to",
                             paramLabel = "PLACE",
-                            description = "Another place than the usual one, for this one only.")
+                            description = "Destination for this backup only.")
                     @Nullable String to) {
         JsonNode started = connection.client().post(Api.of(ALL), Api.body("to", to)).json();
         follow.until(connection, started, clock);
     }
 
-    @Command(name = "list", description = "Lists the backups that are there, the newest first.")
+    @Command(name = "list", description = "Lists backups, newest first.")
     void list(@Mixin Connection connection) {
         JsonNode answer = connection.client().get(Api.of(ALL)).json();
         Output output = connection.output();
@@ -130,9 +130,9 @@ public final class BackupCommands {
 
     private static String schedule(JsonNode answer) {
         if (!answer.has("to")) {
-            return "No place is chosen: 'covey backup schedule --to ...' does that.";
+            return "No destination is set. Set one with 'covey backup schedule --to ...'.";
         }
         String next = answer.has("nextAt") ? Cells.time(answer.path("nextAt")) : "on demand";
-        return "They go to %s; the next one: %s.".formatted(Cells.text(answer.path("to")), next);
+        return "Destination: %s. Next backup: %s.".formatted(Cells.text(answer.path("to")), next);
     }
 }

@@ -11,23 +11,23 @@ public final class BucketOptions {
     @Option(
             names = "--endpoint",
             paramLabel = "URL",
-            description = "The service that has the bucket; default: AWS.")
+            description = "S3 endpoint URL. Defaults to AWS.")
     @Nullable String endpoint;
 
-    @Option(names = "--region", description = "Its region; default: us-east-1.")
+    @Option(names = "--region", description = "S3 region. Defaults to us-east-1.")
     @Nullable String region;
 
     @Option(
             names = "--access-key",
             paramLabel = "ID",
             defaultValue = "${env:AWS_ACCESS_KEY_ID:-" + Option.NULL_VALUE + "}",
-            description = "Id of the access key; or set AWS_ACCESS_KEY_ID.")
+            description = "Access key id. Defaults to $AWS_ACCESS_KEY_ID.")
     @Nullable String accessKey;
 
     @Option(
             names = "--secret-key-file",
             paramLabel = "FILE",
-            description = "Its first line is the secret key; or set AWS_SECRET_ACCESS_KEY.")
+            description = "File that contains the secret key. Defaults to $AWS_SECRET_ACCESS_KEY.")
     @Nullable Path secretKey;
 
     /** True if the caller speaks of a bucket, and not only the environment. */

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Certificates of nodes, consoles and the authority. */
-@Command(name = "cert", description = "Certificates: of nodes, consoles and the authority.")
+@Command(name = "cert", description = "Manages certificates and the cluster CA.")
 public final class CertCommands {
 
     private static final String ALL = "certificates";
@@ -28,7 +28,7 @@ public final class CertCommands {
         this.clock = clock;
     }
 
-    @Command(name = "list", description = "Lists certificates, and until when they are good.")
+    @Command(name = "list", description = "Lists certificates and their expiry dates.")
     void list(@Mixin Connection connection) {
         Table table =
                 new Table(
@@ -43,7 +43,7 @@ public final class CertCommands {
                 .list(
                         connection.client().get(Api.of(ALL)).json(),
                         table,
-                        "No node has shown its certificate yet.");
+                        "No node has reported a certificate yet.");
     }
 
     /** An authority is nobody's: it is called by what tells it from others. */
@@ -60,8 +60,8 @@ public final class CertCommands {
     @Command(
             name = "acme",
             description = {
-                "Has masters show a certificate that browsers and apps trust, from a service that",
-                "tests their names on port 80, and renews it."
+                "Orders and renews a publicly trusted certificate.",
+                "The ACME server validates the masters' names on port 80."
             })
     void acme(@Mixin Connection connection, @Mixin Acme acme) {
         if (acme.off) {
@@ -72,8 +72,7 @@ public final class CertCommands {
         if (!acme.agree) {
             throw new Refusal(
                     ExitCode.USAGE,
-                    "Expected --agree: the service issues nothing to who does not agree to its"
-                            + " terms.");
+                    "Expected --agree: the ACME server requires you to accept its terms.");
         }
         ObjectNode body = Api.body("directory", acme.directory, "email", acme.email);
         JsonNode cluster =
@@ -82,37 +81,34 @@ public final class CertCommands {
                 .output()
                 .done(
                         cluster.path("acme"),
-                        "The certificate is ordered. 'covey operations' says how it goes.");
+                        "The certificate is ordered. Follow the progress with 'covey operations'.");
     }
 
     /** Where the certificate comes from. */
     static final class Acme {
 
-        @Option(names = "--agree", description = "You agree to the terms of the service.")
+        @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
         boolean agree;
 
         @Option(
                 names = "--email",
                 paramLabel = "ADDRESS",
-                description = "Where the service may write to.")
+                description = "Contact email address for the ACME account.")
         @Nullable String email;
 
         @Option(
                 names = "--directory",
                 paramLabel = "URL",
-                description = "Another ACME service than Let's Encrypt.")
+                description = "ACME directory URL. Defaults to Let's Encrypt.")
         @Nullable String directory;
 
-        @Option(names = "--off", description = "Show the cluster's own certificate again.")
+        @Option(names = "--off", description = "Switch back to the cluster's own certificate.")
         boolean off;
     }
 
     @Command(
             name = "rotate",
-            description = {
-                "Replaces keys and certificates of nodes, or the cluster's authority. Everything"
-                        + " goes on meanwhile."
-            })
+            description = {"Rotates node keys or the cluster CA without downtime."})
     void rotate(
             @Mixin Connection connection,
             @Mixin Follow follow,
@@ -122,7 +118,8 @@ public final class CertCommands {
             @Option(
                             names = "--ca",
                             description =
-                                    "The authority that issues; join strings are void afterwards.")
+                                    "Rotate the cluster CA. This invalidates existing join"
+                                            + " strings.")
                     boolean authority) {
         int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0);
         if (chosen != 1) {

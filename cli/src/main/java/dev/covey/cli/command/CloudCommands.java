@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** OpenStack clouds in which elastic clusters can run. */
-@Command(name = "cloud", description = "OpenStack clouds in which elastic clusters can run.")
+@Command(name = "cloud", description = "Manages OpenStack clouds for elastic clusters.")
 public final class CloudCommands {
 
     private static final String ALL = "clouds";
@@ -34,27 +34,28 @@ public final class CloudCommands {
     @Command(
             name = "add",
             description =
-                    "Adds a cloud, after a login there. What is not given is taken from the OS_*"
-                            + " variables that an openrc file sets.")
+                    "Verifies credentials and adds a cloud. Omitted options default to the OS_*"
+                            + " variables of an openrc file.")
     void add(
             @Mixin Connection connection,
             @Mixin CloudLogin login,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--network",
                             required = true,
                             paramLabel = "NAME-OR-ID",
-                            description = "Where servers are.")
+                            description = "Network to attach servers to.")
                     String network,
             @Option(
                             names = "--public-network",
                             paramLabel = "NAME-OR-ID",
-                            description = "Where clusters get a public address; default: none.")
+                            description =
+                                    "External network for public addresses. Defaults to none.")
                     @Nullable String publicNetwork,
             @Option(
                             names = "--dns-zone",
                             paramLabel = "ZONE",
-                            description = "Where clusters get a name, such as example.org.")
+                            description = "DNS zone for cluster names, such as example.org.")
                     @Nullable String dnsZone) {
         var body =
                 login.body(
@@ -70,11 +71,11 @@ public final class CloudCommands {
                 .output()
                 .done(
                         connection.client().post(Api.of(ALL), body).json(),
-                        "Cloud '%s' lets Covey in. See what it has: covey cloud show %s"
+                        "Cloud '%s' added. List its resources with: covey cloud show %s"
                                 .formatted(name, name));
     }
 
-    @Command(name = "show", description = "Shows a cloud, and what it has to make clusters of.")
+    @Command(name = "show", description = "Shows a cloud and its available resources.")
     void show(
             @Mixin Connection connection,
             @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
@@ -89,14 +90,14 @@ public final class CloudCommands {
         connection.output().show(cloud);
     }
 
-    @Command(name = "delete", description = "Forgets a cloud in which nothing is left.")
+    @Command(name = "delete", description = "Removes an unused cloud.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
             @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
                     String name) {
-        confirm.ask("Forget cloud '" + name + "'");
+        confirm.ask("Remove cloud '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Cloud '" + name + "' is forgotten.");
+        connection.output().gone(name, "Cloud '" + name + "' is removed.");
     }
 }

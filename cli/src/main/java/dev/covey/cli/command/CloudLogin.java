@@ -14,32 +14,37 @@ final class CloudLogin {
     @Option(
             names = "--auth-url",
             paramLabel = "URL",
-            description = "Where Keystone answers; default: $OS_AUTH_URL.")
+            description = "Keystone URL. Defaults to $OS_AUTH_URL.")
     @Nullable String authUrl;
 
     @Option(
             names = "--region",
             paramLabel = "REGION",
-            description = "Default: $OS_REGION_NAME, or the only one.")
+            description = "Region. Defaults to $OS_REGION_NAME, or the only region.")
     @Nullable String region;
 
     @Option(
             names = "--user",
             paramLabel = "USER",
             description =
-                    "Who Covey is there; default: $OS_APPLICATION_CREDENTIAL_ID, or $OS_USERNAME.")
+                    "User name or credential id. Defaults to $OS_APPLICATION_CREDENTIAL_ID or"
+                            + " $OS_USERNAME.")
     @Nullable String user;
 
     @Option(
             names = "--project",
             paramLabel = "PROJECT",
-            description = "Default: $OS_PROJECT_NAME; none with an application credential.")
+            description =
+                    "Project. Defaults to $OS_PROJECT_NAME; omit it with an application"
+                            + " credential.")
     @Nullable String project;
 
     @Option(
             names = "--domain",
             paramLabel = "DOMAIN",
-            description = "Of user and project; default: $OS_USER_DOMAIN_NAME, or default.")
+            description =
+                    "Domain of the user and project. Defaults to $OS_USER_DOMAIN_NAME or"
+                            + " 'default'.")
     @Nullable String domain;
 
     @Option(
@@ -53,7 +58,7 @@ final class CloudLogin {
     @Option(
             names = "--ca-cert",
             paramLabel = "FILE",
-            description = "Certificates of an authority of the cloud's own; default: $OS_CACERT.")
+            description = "CA certificates for the cloud's API. Defaults to $OS_CACERT.")
     @Nullable Path authorities;
 
     /** The fields of the API, and some more. */

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Clusters that this one shows. */
-@Command(name = "cluster", description = "Clusters: this one and those it shows.")
+@Command(name = "cluster", description = "Manages this cluster, linked and elastic clusters.")
 public final class ClusterCommands {
 
     private final InstantSource clock;
@@ -29,7 +29,7 @@ public final class ClusterCommands {
         this.clock = clock;
     }
 
-    @Command(name = "list", description = "Lists clusters, one's own first.")
+    @Command(name = "list", description = "Lists clusters, starting with this one.")
     void list(@Mixin Connection connection) {
         Table table =
                 new Table(
@@ -54,13 +54,13 @@ public final class ClusterCommands {
         return at.isEmpty() ? "never" : at;
     }
 
-    @Command(name = "show", description = "Shows this cluster, or another that is shown here.")
+    @Command(name = "show", description = "Shows one cluster.")
     void show(
             @Mixin Connection connection,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
-                            description = "Its name or id (default: this one).")
+                            description = "The cluster's name or id. Defaults to this cluster.")
                     @Nullable String cluster) {
         Client client = connection.client();
         String path = cluster == null ? Api.cluster() : client.cluster(cluster);
@@ -70,29 +70,31 @@ public final class ClusterCommands {
     @Command(
             name = "create",
             description =
-                    "Makes an elastic cluster: instances behind one port of your workers, as many"
-                            + " as their load needs; or a fixed number of servers in a cloud.")
+                    "Creates an elastic cluster. Its instances run behind a load balancer, on your"
+                            + " workers or in a cloud, and scale with load.")
     void create(
             @Mixin Connection connection,
             @Mixin Follow follow,
             @Mixin ElasticOptions elastic,
-            @Parameters(index = "0", paramLabel = "NAME", description = "What it is to be called.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Option(
                             names = "--image",
                             required = true,
                             paramLabel = "IMAGE",
-                            description = "What its instances are made of.")
+                            description = "Image for the instances.")
                     String image,
             @Option(
                             names = "--cloud",
                             paramLabel = "CLOUD",
-                            description = "The cloud that it is to run in; default: your workers.")
+                            description = "Cloud to run in. Defaults to your workers.")
                     @Nullable String cloud,
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
-                            description = "What they run; default: what their image says.")
+                            description =
+                                    "Command to run in each instance. Defaults to the image's"
+                                            + " command.")
                     @Nullable List<String> command) {
         ObjectNode body =
                 elastic.body("name", name, "image", image, "cloud", cloud, "command", command);
@@ -103,28 +105,32 @@ public final class ClusterCommands {
     @Command(
             name = "rollout",
             description =
-                    "Has the instances of an elastic cluster replaced by new ones, while as many as"
-                            + " before answer. If the new ones do not answer, the old ones stay.")
+                    "Starts a rolling update of an elastic cluster. If the new instances do not"
+                            + " become healthy, the update is rolled back.")
     void rollout(
             @Mixin Connection connection,
             @Mixin Follow follow,
             @Mixin ElasticOptions elastic,
-            @Parameters(paramLabel = "CLUSTER", description = "Its name or id.") String cluster,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
+                    String cluster,
             @Option(
                             names = "--image",
                             paramLabel = "IMAGE",
-                            description = "What the new ones are made of (default: as now said).")
+                            description =
+                                    "Image for the new instances. Defaults to the configured"
+                                            + " image.")
                     @Nullable String image,
             @Option(
                             names = "--lazy",
-                            description = "Replace none: only those that are made anyway are new.")
+                            description =
+                                    "Keep existing instances; only new ones use the new image.")
                     boolean lazy,
             @Option(
                             names = "--canary",
                             paramLabel = "N",
                             description =
-                                    "Replace so many and let the others wait, until the command is"
-                                            + " given without it.")
+                                    "Replace this many instances, then pause until you repeat the"
+                                            + " command without this option.")
                     @Nullable Integer canary) {
         ObjectNode body = elastic.body("image", image);
         body.set("rollout", elastic.rollout(lazy ? "lazy" : "rolling", canary));
@@ -137,19 +143,18 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(
-            name = "scale",
-            description =
-                    "Has an elastic cluster have so many instances whatever they do, or go by its"
-                            + " load again.")
+    @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
     void scale(
             @Mixin Connection connection,
-            @Parameters(index = "0", paramLabel = "CLUSTER", description = "Its name or id.")
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster's name or id.")
                     String cluster,
             @Parameters(
                             index = "1",
                             paramLabel = "N|auto",
-                            description = "How many, or auto to go by its load.")
+                            description = "Number of instances, or 'auto'.")
                     String size) {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new Refusal(
@@ -163,34 +168,34 @@ public final class ClusterCommands {
                 .done(
                         client.patch(client.cluster(cluster), Api.body("fixedSize", fixed)).json(),
                         fixed == 0
-                                ? "Cluster '%s' goes by its load.".formatted(cluster)
-                                : "Cluster '%s' is to have %d instances."
+                                ? "Cluster '%s' scales automatically.".formatted(cluster)
+                                : "Cluster '%s' is scaling to %d instances."
                                         .formatted(cluster, fixed));
     }
 
     @Command(
             name = "simulate",
             description =
-                    "Shows how many instances an elastic cluster would have with a load that you"
-                        + " make up, and with other settings if you give some. Nothing is changed.")
+                    "Simulates autoscaling under a given load. You can try other settings too;"
+                            + " nothing is changed.")
     void simulate(
             @Mixin Connection connection,
             @Mixin ElasticOptions elastic,
-            @Parameters(paramLabel = "CLUSTER", description = "Its name or id.") String cluster,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
+                    String cluster,
             @Option(
                             names = "--load",
                             required = true,
                             paramLabel = "MINUTE:WORK",
                             description =
-                                    "From that minute on there is so much to do: requests a second"
-                                            + " or connections in all; of processors, how many"
-                                            + " instances it keeps busy.")
+                                    "Total load from the given minute on: requests per second,"
+                                            + " connections, or fully busy instances for CPU.")
                     List<String> load,
             @Option(
                             names = "--minutes",
                             paramLabel = "N",
                             defaultValue = "60",
-                            description = "How long it is played (default: ${DEFAULT-VALUE}).")
+                            description = "Length of the simulation (default: ${DEFAULT-VALUE}).")
                     int minutes) {
         ObjectNode body = elastic.body("minutes", minutes);
         ArrayNode list = body.putArray("load");
@@ -207,7 +212,7 @@ public final class ClusterCommands {
                 .list(
                         Json.object().set("items", played.path("changes")),
                         table,
-                        "It stays at %d.".formatted(played.path("size").asInt(0)));
+                        "The size stays at %d.".formatted(played.path("size").asInt(0)));
     }
 
     private static ObjectNode demand(String text) {
@@ -229,9 +234,7 @@ public final class ClusterCommands {
 
     @Command(
             name = "link",
-            description =
-                    "Shows a cluster here that lives on other servers. It needs nothing of this one"
-                            + " to live.")
+            description = "Links an existing cluster to this one. It keeps running independently.")
     void link(@Mixin Connection connection, @Mixin Follow follow, @Mixin ClusterContact link) {
         follow.until(
                 connection, connection.client().post(Client.CLUSTERS, link.body()).json(), clock);
@@ -240,8 +243,8 @@ public final class ClusterCommands {
     @Command(
             name = "connect",
             description =
-                    "Founds a new cluster on a server over SSH and shows it here. It needs nothing"
-                            + " of this one to live.")
+                    "Creates a cluster on a server over SSH and links it. It runs independently of"
+                            + " this one.")
     void connect(
             @Mixin Connection connection,
             @Mixin Follow follow,
@@ -261,14 +264,19 @@ public final class ClusterCommands {
             name = "delete",
             aliases = "unlink",
             description =
-                    "Deletes an elastic cluster with its instances; or lets go of a linked one,"
-                            + " whose servers go on: its card stays, archived.")
+                    "Deletes an elastic cluster or unlinks a linked one. An unlinked cluster keeps"
+                            + " running and stays listed as archived.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
-            @Parameters(paramLabel = "CLUSTER", description = "Its name or id.") String cluster,
-            @Option(names = "--plan", description = "Only show what would happen.") boolean plan,
-            @Option(names = "--forget", description = "Take the card away, too.") boolean forget) {
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
+                    String cluster,
+            @Option(
+                            names = "--plan",
+                            description = "Show what would happen without changing anything.")
+                    boolean plan,
+            @Option(names = "--forget", description = "Also remove the archived entry.")
+                    boolean forget) {
         String of = connection.client().cluster(cluster);
         String path = of + "?forget=" + forget;
         if (plan) {
@@ -281,36 +289,36 @@ public final class ClusterCommands {
             connection.output().gone(cluster, "Cluster '%s' is deleted.".formatted(cluster));
             return;
         }
-        confirm.ask("Let go of cluster '" + cluster + "', which goes on by itself");
+        confirm.ask("Unlink cluster '" + cluster + "', which keeps running");
         connection.client().delete(path);
         connection
                 .output()
                 .gone(
                         cluster,
-                        "Cluster '%s' goes on by itself and is %s here."
+                        "Cluster '%s' keeps running and is %s here."
                                 .formatted(cluster, forget ? "forgotten" : "archived"));
     }
 
-    @Command(name = "update", description = "Changes this cluster, or an elastic one.")
+    @Command(name = "update", description = "Updates this cluster or an elastic cluster.")
     void update(
             @Mixin Connection connection,
             @Mixin ElasticOptions elastic,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
-                            description = "Its name or id (default: this one).")
+                            description = "The cluster's name or id. Defaults to this cluster.")
                     @Nullable String cluster,
-            @Option(names = "--name", paramLabel = "NAME", description = "Another name.")
+            @Option(names = "--name", paramLabel = "NAME", description = "New name.")
                     @Nullable String name,
             @Option(
                             names = "--profile-title",
                             paramLabel = "TEXT",
-                            description = "What users' apps show.")
+                            description = "Profile title shown in users' apps.")
                     @Nullable String profileTitle,
             @Option(
                             names = "--support-url",
                             paramLabel = "URL",
-                            description = "Where users find help.")
+                            description = "Support URL shown to users.")
                     @Nullable String supportUrl,
             @Option(
                             names = "--election-timeout",
@@ -330,6 +338,6 @@ public final class ClusterCommands {
         }
         Client client = connection.client();
         String path = cluster == null ? Api.cluster() : client.cluster(cluster);
-        connection.output().done(client.patch(path, body).json(), "The cluster is changed.");
+        connection.output().done(client.patch(path, body).json(), "The cluster is updated.");
     }
 }

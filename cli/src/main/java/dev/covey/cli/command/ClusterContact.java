@@ -18,15 +18,15 @@ final class ClusterContact {
             paramLabel = "URL",
             arity = "1..8",
             description =
-                    "Where its masters are, such as https://203.0.113.5:8443; the first that"
-                            + " answers is asked.")
+                    "URLs of the cluster's masters, such as https://203.0.113.5:8443. They are"
+                            + " tried in order.")
     List<String> addresses = List.of();
 
     @Option(
             names = "--ca-digest",
             paramLabel = "sha256:…",
             required = true,
-            description = "Its caDigest, as 'covey cluster show' prints it there.")
+            description = "The caDigest that 'covey cluster show' prints on that cluster.")
     String caDigest = "";
 
     @Option(
@@ -42,7 +42,7 @@ final class ClusterContact {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "What it is called here (default: its own name).")
+            description = "Local name for the cluster. Defaults to its own name.")
     @Nullable String name;
 
     ObjectNode body() {

@@ -15,9 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** What a shell needs to complete commands: a few lines that ask the program itself. */
-@Command(
-        name = "completion",
-        description = "Prints what bash, zsh or fish needs to complete commands and names.")
+@Command(name = "completion", description = "Prints a shell completion script.")
 public final class CompletionCommand implements Runnable {
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
@@ -47,7 +45,7 @@ public final class CompletionCommand implements Runnable {
     @Command(
             name = "next",
             hidden = true,
-            description = "Prints what could come next; the scripts ask this.")
+            description = "Prints completion candidates for the shell scripts.")
     void next(
             @Parameters(
                             paramLabel = "WORD",

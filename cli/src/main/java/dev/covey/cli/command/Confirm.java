@@ -10,7 +10,7 @@ final class Confirm {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do it without asking.")
+            description = "Skip the confirmation.")
     boolean yes;
 
     /** Returns if it is confirmed. */

@@ -33,28 +33,28 @@ public final class Connection {
             names = "--server",
             paramLabel = "URL",
             defaultValue = "${env:COVEY_SERVER:-" + Option.NULL_VALUE + "}",
-            description = "A master to ask, such as https://10.0.0.1:8443.")
+            description = "URL of a master, such as https://10.0.0.1:8443.")
     @Nullable String server;
 
     @Option(
             names = "--token",
             paramLabel = "T",
             defaultValue = "${env:COVEY_TOKEN:-" + Option.NULL_VALUE + "}",
-            description = "API token; better given as COVEY_TOKEN.")
+            description = "API token. Prefer COVEY_TOKEN, which other users cannot see.")
     @Nullable String token;
 
     @Option(
             names = "--cluster",
             paramLabel = "CLUSTER",
             defaultValue = "${env:COVEY_CLUSTER:-" + Option.NULL_VALUE + "}",
-            description = "A linked cluster to ask through this one, by name or id.")
+            description = "Name or id of a linked cluster to run the command on.")
     @Nullable String cluster;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table, json or yaml.")
+            description = "Output format: table, json or yaml.")
     Format format = Format.TABLE;
 
     private @Nullable Client client;

@@ -13,15 +13,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Names under which elastic clusters are reached by TLS. */
-@Command(
-        name = "domain",
-        description = "Domains: names under which an elastic cluster is reached by TLS.")
+@Command(name = "domain", description = "Manages the TLS domains of an elastic cluster.")
 public final class DomainCommands {
 
     @Command(name = "list", description = "Lists the domains of a cluster.")
     void list(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "CLUSTER", description = "Its name or id.") String cluster) {
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
+                    String cluster) {
         Table table =
                 new Table(
                         Column.at("NAME", "/name"),
@@ -43,35 +42,38 @@ public final class DomainCommands {
     @Command(
             name = "add",
             description =
-                    "Has a cluster reached under a name, with a certificate that you bring or one"
-                            + " from an ACME service, which is renewed.")
+                    "Adds a domain to a cluster. Provide a certificate, or let Covey order and"
+                            + " renew one through ACME.")
     void add(
             @Mixin Connection connection,
-            @Parameters(index = "0", paramLabel = "CLUSTER", description = "Its name or id.")
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster's name or id.")
                     String cluster,
             @Parameters(
                             index = "1",
                             paramLabel = "DOMAIN",
-                            description = "Such as www.example.org.")
+                            description = "Domain name, such as www.example.org.")
                     String domain,
             @Option(
                             names = "--cert",
                             paramLabel = "FILE",
-                            description = "Its certificate in PEM, with those in between.")
+                            description = "Certificate chain in PEM format.")
                     @Nullable Path certificate,
             @Option(names = "--key", paramLabel = "FILE", description = "The certificate's key.")
                     @Nullable Path key,
-            @Option(names = "--agree", description = "You agree to the terms of the ACME service.")
+            @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
                     boolean agree,
             @Option(
                             names = "--email",
                             paramLabel = "ADDRESS",
-                            description = "Where the service may write to.")
+                            description = "Contact email address for the ACME account.")
                     @Nullable String email,
             @Option(
                             names = "--directory",
                             paramLabel = "URL",
-                            description = "Another ACME service than Let's Encrypt.")
+                            description = "ACME directory URL. Defaults to Let's Encrypt.")
                     @Nullable String directory) {
         ObjectNode body =
                 Api.body(
@@ -93,21 +95,24 @@ public final class DomainCommands {
                 .done(
                         made,
                         agree
-                                ? "The certificate of '%s' is ordered. 'covey cluster domain list %s' says how it goes."
+                                ? "The certificate of '%s' is ordered. Check it with 'covey cluster domain list %s'."
                                         .formatted(domain, cluster)
-                                : "'%s' leads to cluster '%s' where DNS says so."
+                                : "Domain '%s' added to cluster '%s'. Point its DNS record at the load balancers."
                                         .formatted(domain, cluster));
     }
 
-    @Command(name = "remove", description = "Has a cluster reached under a name no longer.")
+    @Command(name = "remove", description = "Removes a domain from a cluster.")
     void remove(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
-            @Parameters(index = "0", paramLabel = "CLUSTER", description = "Its name or id.")
+            @Parameters(
+                            index = "0",
+                            paramLabel = "CLUSTER",
+                            description = "The cluster's name or id.")
                     String cluster,
             @Parameters(index = "1", paramLabel = "DOMAIN", description = "The name.")
                     String domain) {
-        confirm.ask("Forget domain '" + domain + "' with its certificate");
+        confirm.ask("Remove domain '" + domain + "' with its certificate");
         connection.client().delete(all(connection, cluster) + "/" + Client.part(domain));
         connection.output().gone(domain, "Domain '" + domain + "' is gone.");
     }

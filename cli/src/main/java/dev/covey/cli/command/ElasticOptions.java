@@ -10,77 +10,86 @@ import tools.jackson.databind.node.ObjectNode;
 /** What an elastic cluster is made of; what is not given stays, or has its default. */
 final class ElasticOptions {
 
-    @Option(names = "--flavor", paramLabel = "FLAVOR", description = "What each instance gets.")
+    @Option(
+            names = "--flavor",
+            paramLabel = "FLAVOR",
+            description = "Flavor (CPU, memory, disk) of each instance.")
     @Nullable String flavor;
 
-    @Option(names = "--min", paramLabel = "N", description = "At least so many instances (1).")
+    @Option(
+            names = "--min",
+            paramLabel = "N",
+            description = "Minimum number of instances. Defaults to 1.")
     @Nullable Integer least;
 
-    @Option(names = "--max", paramLabel = "N", description = "At most so many (the same).")
+    @Option(
+            names = "--max",
+            paramLabel = "N",
+            description = "Maximum number of instances. Defaults to --min.")
     @Nullable Integer most;
 
     @Option(
             names = "--scale-out",
             paramLabel = "SHARE",
-            description = "More instances above this share of their processors (0.7).")
+            description = "Scale out above this utilization. Defaults to 0.7.")
     @Nullable Double growAbove;
 
     @Option(
             names = "--scale-in",
             paramLabel = "SHARE",
-            description = "Fewer below this share (0.2).")
+            description = "Scale in below this utilization. Defaults to 0.2.")
     @Nullable Double shrinkBelow;
 
     @Option(
             names = "--scale-by",
             paramLabel = "MEASURE",
             description =
-                    "What makes them busy: cpu (default), requests:100 a second, or"
-                            + " connections:500, if that is all that one can do.")
+                    "Scaling metric: cpu (default), or the capacity of one instance, such as"
+                            + " requests:100 (per second) or connections:500.")
     @Nullable String scaleBy;
 
     @Option(
             names = "--schedule",
             paramLabel = "PERIOD",
             description =
-                    "More at some times, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'; '' for at"
-                            + " none.")
+                    "Scheduled minimum size, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'. ''"
+                            + " clears all schedules.")
     @Nullable List<String> schedules;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Where workers lead connections to them.")
+            description = "Port that the load balancers listen on.")
     @Nullable Integer port;
 
     @Option(
             names = "--instance-port",
             paramLabel = "PORT",
-            description = "Where each of them serves (the same).")
+            description = "Port that each instance listens on. Defaults to --port.")
     @Nullable Integer instancePort;
 
     @Option(
             names = "--protocol",
             paramLabel = "http|tcp",
-            description = "With http, each request is led by itself (default).")
+            description = "Balance each request (http, the default) or each connection (tcp).")
     @Nullable String protocol;
 
     @Option(
             names = "--health-path",
             paramLabel = "PATH",
-            description = "What a healthy one answers, such as /health.")
+            description = "HTTP path for health checks, such as /health.")
     @Nullable String healthPath;
 
     @Option(
             names = "--tls-port",
             paramLabel = "PORT",
-            description = "Where workers serve the same by TLS, once there is a domain (443).")
+            description = "TLS port, used once the cluster has a domain. Defaults to 443.")
     @Nullable Integer tlsPort;
 
     @Option(
             names = "--only-tls",
             negatable = true,
-            description = "Send who comes without TLS to --tls-port.")
+            description = "Redirect plain HTTP to --tls-port.")
     @Nullable Boolean onlyTls;
 
     @Option(
@@ -112,40 +121,43 @@ final class ElasticOptions {
     @Option(
             names = "--dns-name",
             paramLabel = "LABEL",
-            description = "What it is called in the cluster's DNS zone (its name).")
+            description = "Name in the cluster's DNS zone. Defaults to the elastic cluster's name.")
     @Nullable String dnsName;
 
     @Option(
             names = "--bastion",
             negatable = true,
-            description = "Make an instance with SSH that leads into --network.")
+            description = "Create an SSH bastion for --network.")
     @Nullable Boolean bastion;
 
     @Option(
             names = "--bastion-image",
             paramLabel = "IMAGE",
-            description = "What that is made of; it has OpenSSH (as the others).")
+            description = "Bastion image; it needs OpenSSH. Defaults to the cluster's image.")
     @Nullable String bastionImage;
 
     @Option(
             names = "--bastion-port",
             paramLabel = "PORT",
-            description = "Where its worker leads to it (a free one).")
+            description = "Worker port for the bastion. Defaults to a free port.")
     @Nullable Integer bastionPort;
 
     @Option(
             names = "--vpn-route",
             paramLabel = "ROUTE",
-            description = "Each is a worker of this cluster that carries an inbound in this route.")
+            description = "Make each instance a worker with an inbound in this route.")
     @Nullable String vpnRoute;
 
     @Option(
             names = "--masquerade",
             paramLabel = "HOST[:PORT]",
-            description = "The site whose face these inbounds wear.")
+            description = "Site that these inbounds masquerade as.")
     @Nullable String masquerade;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Only on workers of this zone.")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Run only on workers in this zone.")
     @Nullable String zone;
 
     @Mixin GivenOptions given = new GivenOptions();
@@ -153,13 +165,13 @@ final class ElasticOptions {
     @Option(
             names = "--env",
             paramLabel = "NAME=VALUE",
-            description = "A variable of their environment.")
+            description = "Environment variable for each instance.")
     @Nullable Map<String, String> environment;
 
     @Option(
             names = "--surge",
             paramLabel = "N",
-            description = "How many there may be beside the others while they are replaced (1).")
+            description = "Extra instances allowed during an update. Defaults to 1.")
     @Nullable Integer surge;
 
     @Option(
@@ -177,7 +189,9 @@ final class ElasticOptions {
     @Option(
             names = "--min-ready",
             paramLabel = "SECONDS",
-            description = "How long a new one must have answered before an old one goes (10).")
+            description =
+                    "Seconds a new instance must be healthy before an old one stops. Defaults to"
+                            + " 10.")
     @Nullable Integer readySeconds;
 
     /** The fields of the API, and some more. */

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Flavors: how much of a machine an instance gets. */
-@Command(name = "flavor", description = "Flavors: how much of a machine an instance gets.")
+@Command(name = "flavor", description = "Manages flavors (instance sizes).")
 public final class FlavorCommands {
 
     private static final String ALL = "flavors";
@@ -33,15 +33,15 @@ public final class FlavorCommands {
         return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString();
     }
 
-    @Command(name = "create", description = "Makes a flavor.")
+    @Command(name = "create", description = "Creates a flavor.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--cpu",
                             paramLabel = "N",
                             defaultValue = "1",
-                            description = "Processors, such as 2 or 0.5; default: 1.")
+                            description = "Number of CPUs, such as 2 or 0.5. Defaults to 1.")
                     BigDecimal cpu,
             @Option(
                             names = "--memory",
@@ -52,7 +52,7 @@ public final class FlavorCommands {
             @Option(
                             names = "--disk",
                             paramLabel = "SIZE",
-                            description = "Disk that is kept free for it, such as 10GB.")
+                            description = "Disk space to reserve, such as 10GB.")
                     @Nullable String disk) {
         var body =
                 Api.body(
@@ -71,9 +71,7 @@ public final class FlavorCommands {
                         "Flavor '" + name + "' is there.");
     }
 
-    @Command(
-            name = "room",
-            description = "Says how many more instances with a flavor the workers could take now.")
+    @Command(name = "room", description = "Shows how many more instances of a flavor would fit.")
     void room(
             @Mixin Connection connection,
             @Parameters(paramLabel = "FLAVOR", description = "The flavor's name or id.")
@@ -90,7 +88,7 @@ public final class FlavorCommands {
                                 + "'.");
     }
 
-    @Command(name = "delete", description = "Deletes a flavor that no instance has.")
+    @Command(name = "delete", description = "Deletes an unused flavor.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,

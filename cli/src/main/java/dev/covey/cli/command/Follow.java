@@ -48,7 +48,7 @@ final class Follow {
                 clock,
                 "operations",
                 item -> item.path("id").asString("").equals(id) && ended(connection.output(), item),
-                "The operation goes on, but %s are over. See 'covey operation show %s'."
+                "The operation is still running after %s. See 'covey operation show %s'."
                         .formatted(patience.timeout, id));
     }
 

@@ -12,19 +12,22 @@ final class GivenOptions {
     @Option(
             names = "--network",
             paramLabel = "NETWORK",
-            description = "The network that it is in; in a cloud, another than its usual one.")
+            description =
+                    "Network to attach to. In a cloud, it overrides the cloud's default network.")
     @Nullable String network;
 
     @Option(
             names = "--keypair",
             paramLabel = "KEYPAIR",
-            description = "Whose key can log in as root.")
+            description = "Keypair that can log in as root.")
     @Nullable String keypair;
 
     @Option(
             names = "--user-data",
             paramLabel = "FILE",
-            description = "A script that runs first if it begins with #!, else for cloud-init.")
+            description =
+                    "User data: a start-up script if it begins with #!, otherwise cloud-init"
+                            + " configuration.")
     @Nullable Path userData;
 
     @Option(

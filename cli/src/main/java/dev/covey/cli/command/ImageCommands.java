@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Images: what instances are made from. */
-@Command(name = "image", description = "Images: what instances are made from.")
+@Command(name = "image", description = "Manages instance images.")
 public final class ImageCommands {
 
     private static final String ALL = "images";
@@ -45,13 +45,13 @@ public final class ImageCommands {
     @Command(
             name = "import",
             description = {
-                "Makes an image of a tar file: what 'podman save' or 'docker save' wrote, or a root"
-                        + " file system.",
-                "Repeat it if it breaks off: it goes on where it was."
+                "Imports an image from a tar file. The file can be a root file system or the output"
+                        + " of 'podman save' or 'docker save'.",
+                "Repeat the command to resume an interrupted upload."
             })
     void load(
             @Mixin Connection connection,
-            @Parameters(index = "0", paramLabel = "NAME", description = "What it is to be called.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Parameters(index = "1", paramLabel = "FILE", description = "The tar file.")
                     Path path) {
@@ -79,24 +79,25 @@ public final class ImageCommands {
                 .done(connection.client().get(place).json(), "Image '" + name + "' is ready.");
     }
 
-    @Command(name = "pull", description = "Gets an image from a registry, by one worker for all.")
+    @Command(name = "pull", description = "Pulls an image from a registry for the whole cluster.")
     void pull(
             @Mixin Connection connection,
             @Mixin Follow follow,
-            @Parameters(index = "0", paramLabel = "NAME", description = "What it is to be called.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Parameters(
                             index = "1",
                             paramLabel = "REFERENCE",
-                            description = "Such as docker.io/library/nginx:stable.")
+                            description =
+                                    "Image reference, such as docker.io/library/nginx:stable.")
                     String reference,
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "The worker that gets it (default: any).")
+                            description = "Worker that pulls the image. Defaults to any.")
                     String node,
-            @Option(names = "--user", paramLabel = "NAME", description = "The registry's user.")
+            @Option(names = "--user", paramLabel = "NAME", description = "Registry user name.")
                     @Nullable String user,
             @Option(
                             names = "--password-stdin",
@@ -122,7 +123,7 @@ public final class ImageCommands {
                 .findFirst();
     }
 
-    @Command(name = "delete", description = "Deletes an image that no instance is made from.")
+    @Command(name = "delete", description = "Deletes an unused image.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,

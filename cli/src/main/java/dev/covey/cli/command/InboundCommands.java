@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Inbounds: entry points into the VPN. */
-@Command(name = "inbound", description = "Inbounds: entry points into the VPN on workers.")
+@Command(name = "inbound", description = "Manages inbounds (VPN entry points on workers).")
 public final class InboundCommands {
 
     private static final String ALL = "inbounds";
@@ -64,10 +64,10 @@ public final class InboundCommands {
         connection.output().show(connection.client().get(Api.of(ALL, name)).json());
     }
 
-    @Command(name = "create", description = "Makes an inbound on a worker.")
+    @Command(name = "create", description = "Creates an inbound on a worker.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
@@ -78,19 +78,24 @@ public final class InboundCommands {
                             names = "--masquerade",
                             required = true,
                             paramLabel = "HOST[:PORT]",
-                            description = "The TLS 1.3 site whose face it wears.")
+                            description = "TLS 1.3 site that the inbound masquerades as.")
                     String masquerade,
             @Option(
                             names = "--port",
                             paramLabel = "P",
-                            description = "Default: 443 if it is free, else another.")
+                            description =
+                                    "Port to listen on. Defaults to 443, or another port if that is"
+                                            + " taken.")
                     @Nullable Integer port,
-            @Option(names = "--route", paramLabel = "ROUTE", description = "The route it is in.")
+            @Option(
+                            names = "--route",
+                            paramLabel = "ROUTE",
+                            description = "Route to add the inbound to.")
                     @Nullable String route,
-            @Option(names = "--block-torrents", description = "Refuse BitTorrent.")
+            @Option(names = "--block-torrents", description = "Block BitTorrent traffic.")
                     boolean blockTorrents,
             @Mixin AllowList allowList,
-            @Option(names = "--force", description = "Even if the masquerade site fails its check.")
+            @Option(names = "--force", description = "Skip the check of the masquerade site.")
                     boolean force) {
         var body =
                 Api.body(
@@ -121,31 +126,30 @@ public final class InboundCommands {
                                         Cells.text(made.path("port"))));
     }
 
-    @Command(
-            name = "update",
-            description = "Changes an inbound; --route '' takes it out of its route.")
+    @Command(name = "update", description = "Updates an inbound. This never restarts the VPN core.")
     void update(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
                     String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "Another name.")
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
                     @Nullable String other,
             @Option(
                             names = "--masquerade",
                             paramLabel = "HOST[:PORT]",
-                            description = "The TLS 1.3 site whose face it wears.")
+                            description = "TLS 1.3 site that the inbound masquerades as.")
                     @Nullable String masquerade,
-            @Option(names = "--port", paramLabel = "P", description = "Another port.")
+            @Option(names = "--port", paramLabel = "P", description = "New port.")
                     @Nullable Integer port,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description = "The route it is in; '' for none.")
+                            description =
+                                    "Route to move the inbound to; '' removes it from its route.")
                     @Nullable String route,
             @Option(
                             names = "--block-torrents",
                             negatable = true,
-                            description = "Refuse BitTorrent, or not.")
+                            description = "Block or allow BitTorrent traffic.")
                     @Nullable Boolean blockTorrents,
             @Mixin AllowList allowList,
             @Option(
@@ -154,7 +158,7 @@ public final class InboundCommands {
                             description =
                                     "Have workers probe it (the default), or offer it unchecked.")
                     @Nullable Boolean probes,
-            @Option(names = "--force", description = "Even if the masquerade site fails its check.")
+            @Option(names = "--force", description = "Skip the check of the masquerade site.")
                     boolean force) {
         var body =
                 Api.body(
@@ -176,7 +180,7 @@ public final class InboundCommands {
         }
         var changed = connection.client().patch(Api.of(ALL, name) + forced(force), body).json();
         explain(connection, body, port != null || masquerade != null);
-        connection.output().done(changed, "Inbound '" + name + "' is changed.");
+        connection.output().done(changed, "Inbound '" + name + "' is updated.");
     }
 
     @Command(name = "delete", description = "Deletes an inbound.")
@@ -185,7 +189,10 @@ public final class InboundCommands {
             @Mixin Confirm confirm,
             @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
                     String name,
-            @Option(names = "--plan", description = "Only show what would go.") boolean plan) {
+            @Option(
+                            names = "--plan",
+                            description = "Show what would be removed without changing anything.")
+                    boolean plan) {
         if (plan) {
             connection
                     .output()

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Instances: running copies of images on workers. */
-@Command(name = "instance", description = "Instances: running copies of images on workers.")
+@Command(name = "instance", description = "Manages instances (containers on workers).")
 public final class InstanceCommands {
 
     private static final String ALL = "instances";
@@ -68,37 +68,37 @@ public final class InstanceCommands {
 
     /** Where an instance may be placed, also when that worker is lost. */
     static final class Wishes {
-        @Option(names = "--node", paramLabel = "NODE", description = "Only on this worker.")
+        @Option(names = "--node", paramLabel = "NODE", description = "Run only on this worker.")
         @Nullable String node;
 
         @Option(
                 names = "--prefer",
                 paramLabel = "NODE",
-                description = "On this worker whenever it can take it.")
+                description = "Prefer this worker when it has room.")
         @Nullable String prefer;
 
-        @Option(names = "--zone", paramLabel = "ZONE", description = "Only in this zone.")
+        @Option(names = "--zone", paramLabel = "ZONE", description = "Run only in this zone.")
         @Nullable String zone;
 
         @Option(
                 names = "--apart",
                 paramLabel = "WORD",
-                description = "Never on one worker with another that has the same word.")
+                description = "Anti-affinity group: its instances never share a worker.")
         @Nullable String apart;
 
         @Option(
                 names = "--together",
                 paramLabel = "WORD",
-                description = "On the same worker as others that have the same word.")
+                description = "Affinity group: its instances share a worker.")
         @Nullable String together;
 
         @Option(
                 names = "--class",
                 paramLabel = "CLASS",
                 description = {
-                    "What becomes of it when its worker is lost. keep: it stays there, with its"
-                            + " disk (default); replica: another is started elsewhere; singleton:"
-                            + " the same, once it cannot run there any more."
+                    "What happens when the worker is lost. keep (default): the instance waits for"
+                        + " it, with its disk. replica: a replacement starts elsewhere. singleton:"
+                        + " a replacement starts once the old one is certain to have stopped."
                 })
         @Nullable InstanceClass instanceClass;
 
@@ -113,40 +113,41 @@ public final class InstanceCommands {
         }
     }
 
-    @Command(name = "create", description = "Makes an instance; a worker is chosen for it.")
+    @Command(name = "create", description = "Creates an instance and schedules it on a worker.")
     void create(
             @Mixin Connection connection,
             @Mixin Patience patience,
             @Mixin Wishes wishes,
             @Mixin GivenOptions given,
-            @Parameters(index = "0", paramLabel = "NAME", description = "What it is to be called.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Option(
                             names = "--image",
                             required = true,
                             paramLabel = "IMAGE",
-                            description = "What it is made from.")
+                            description = "Image to run.")
                     String image,
             @Option(
                             names = "--flavor",
                             required = true,
                             paramLabel = "FLAVOR",
-                            description = "How much of a machine it gets.")
+                            description = "Flavor (CPU, memory, disk) of the instance.")
                     String flavor,
             @Option(
                             names = "--port",
                             paramLabel = "OUT:IN",
-                            description = "Leads port OUT of its worker to its port IN.")
+                            description =
+                                    "Publish the instance's port IN as port OUT on the worker.")
                     @Nullable List<String> ports,
             @Option(
                             names = "--env",
                             paramLabel = "NAME=VALUE",
-                            description = "A variable of its environment.")
+                            description = "Environment variable.")
                     @Nullable Map<String, String> environment,
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
-                            description = "What it runs; default: what its image says.")
+                            description = "Command to run. Defaults to the image's command.")
                     @Nullable List<String> command) {
         ObjectNode body =
                 Api.body(
@@ -185,7 +186,7 @@ public final class InstanceCommands {
         run(connection, patience, name, true);
     }
 
-    @Command(name = "stop", description = "Stops an instance; its disk stays.")
+    @Command(name = "stop", description = "Stops an instance and keeps its disk.")
     void stop(
             @Mixin Connection connection,
             @Mixin Patience patience,
@@ -194,15 +195,12 @@ public final class InstanceCommands {
         run(connection, patience, name, false);
     }
 
-    @Command(
-            name = "protect",
-            description =
-                    "Keeps an instance of an elastic cluster when there are to be fewer of them.")
+    @Command(name = "protect", description = "Protects an instance from scale-in.")
     void protect(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name,
-            @Option(names = "--off", description = "Let it go like the others.") boolean off) {
+            @Option(names = "--off", description = "Remove the protection.") boolean off) {
         ObjectNode labels = Json.object();
         if (off) {
             labels.putNull("protected");
@@ -216,18 +214,16 @@ public final class InstanceCommands {
                 .done(changed, "Instance '%s' %s.".formatted(name, off ? "may go" : "stays"));
     }
 
-    @Command(name = "restart", description = "Ends what runs in an instance and starts it anew.")
+    @Command(name = "restart", description = "Restarts an instance.")
     void restart(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
         var _ = connection.client().post(Api.of(ALL, name) + ":restart", Json.object());
-        connection
-                .output()
-                .done(Api.body("name", name), "Instance '" + name + "' is started anew.");
+        connection.output().done(Api.body("name", name), "Instance '" + name + "' is restarted.");
     }
 
-    @Command(name = "snapshot", description = "Makes an image of what is on an instance's disk.")
+    @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
     void snapshot(
             @Mixin Connection connection,
             @Mixin Follow follow,
@@ -236,10 +232,7 @@ public final class InstanceCommands {
                             paramLabel = "INSTANCE",
                             description = "The instance's name or id.")
                     String name,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "IMAGE",
-                            description = "What the image is to be called.")
+            @Parameters(index = "1", paramLabel = "IMAGE", description = "Name of the new image.")
                     String image) {
         var body = Api.body("name", image);
         JsonNode started = connection.client().post(Api.of(ALL, name) + "/snapshots", body).json();
@@ -259,7 +252,7 @@ public final class InstanceCommands {
         connection.output().list(failures, table, "No instance failed within a day.");
     }
 
-    @Command(name = "logs", description = "Shows what an instance has said.")
+    @Command(name = "logs", description = "Prints an instance's logs.")
     int logs(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
@@ -269,9 +262,7 @@ public final class InstanceCommands {
         return new Speech(System.out, System.err).pass(connection.client().events(path), id -> {});
     }
 
-    @Command(
-            name = "exec",
-            description = "Runs a command in an instance, with this terminal if there is one.")
+    @Command(name = "exec", description = "Runs a command in an instance.")
     int exec(
             @Mixin Connection connection,
             @Parameters(
@@ -282,7 +273,7 @@ public final class InstanceCommands {
             @Parameters(
                             index = "1..*",
                             paramLabel = "COMMAND",
-                            description = "What to run; default: /bin/sh.")
+                            description = "Command to run. Defaults to /bin/sh.")
                     @Nullable List<String> command) {
         List<String> run = command == null ? List.of("/bin/sh") : command;
         return new Attached(connection.client(), Api.of(ALL, name) + "/commands").run(run);
@@ -330,7 +321,7 @@ public final class InstanceCommands {
                                                 name,
                                                 state.toLowerCase(java.util.Locale.ROOT),
                                                 where)
-                                : "Instance '%s' is taken note of.".formatted(name));
+                                : "The request for instance '%s' is accepted.".formatted(name));
     }
 
     /** What no worker can take will not come of itself. */
@@ -342,7 +333,7 @@ public final class InstanceCommands {
         return state.equals(wanted) || state.equals("Failed") || nowhere;
     }
 
-    @Command(name = "explain", description = "Says why an instance is where it is, or nowhere.")
+    @Command(name = "explain", description = "Explains the scheduler's decision for an instance.")
     void explain(
             @Mixin Connection connection,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
@@ -369,13 +360,13 @@ public final class InstanceCommands {
                 : ", after '%s' was lost.".formatted(before);
     }
 
-    @Command(name = "delete", description = "Deletes an instance with all that is on its disk.")
+    @Command(name = "delete", description = "Deletes an instance and its disk.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        confirm.ask("Delete instance '" + name + "' with all that is on its disk");
+        confirm.ask("Delete instance '" + name + "' and its disk");
         connection.client().delete(Api.of(ALL, name));
         connection.output().gone(name, "Instance '" + name + "' is gone.");
     }

@@ -22,7 +22,10 @@ final class JoinCommands {
                 description = "worker (default), master, master,worker, witness or observer.")
         String role = "worker";
 
-        @Option(names = "--ttl", paramLabel = "DURATION", description = "Default: 1h.")
+        @Option(
+                names = "--ttl",
+                paramLabel = "DURATION",
+                description = "How long the join string is valid. Defaults to 1h.")
         String ttl = "1h";
 
         @Option(
@@ -34,12 +37,12 @@ final class JoinCommands {
         @Option(
                 names = "--cidr",
                 paramLabel = "NETWORK",
-                description = "Where the joiner must come from.")
+                description = "Accept joins only from this address range.")
         @Nullable String cidr;
 
         @Option(
                 names = "--approval",
-                description = "Let no machine in until it is approved: 'covey node approve'.")
+                description = "Require 'covey node approve' for each machine.")
         boolean approval;
 
         @Option(names = "--list", description = "List the join strings instead.")
@@ -48,7 +51,10 @@ final class JoinCommands {
         @Option(names = "--pending", description = "List the machines that wait for approval.")
         boolean pending;
 
-        @Option(names = "--revoke", paramLabel = "ID", description = "Revoke one instead.")
+        @Option(
+                names = "--revoke",
+                paramLabel = "ID",
+                description = "Revoke a join string instead.")
         @Nullable String revoke;
     }
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Keypairs: whose keys can log in to instances. */
-@Command(name = "keypair", description = "Keypairs: whose keys can log in to instances.")
+@Command(name = "keypair", description = "Manages SSH keys for instances.")
 public final class KeypairCommands {
 
     private static final String ALL = "keypairs";
@@ -22,28 +22,25 @@ public final class KeypairCommands {
                 .list(connection.client().list(Api.of(ALL)), table, "There are no keypairs.");
     }
 
-    @Command(
-            name = "create",
-            description =
-                    "Takes note of the public half of a keypair; the private half stays here.")
+    @Command(name = "create", description = "Uploads an SSH public key.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--public-key",
                             paramLabel = "FILE",
                             defaultValue = "${sys:user.home}/.ssh/id_ed25519.pub",
-                            description = "Where it is (default: ${DEFAULT-VALUE}).")
+                            description = "Public key file (default: ${DEFAULT-VALUE}).")
                     Path file) {
         var body = Api.body("name", name, "publicKey", TextFile.read(file).strip());
         connection
                 .output()
                 .done(
                         connection.client().post(Api.of(ALL), body).json(),
-                        "Instances can be made for keypair '" + name + "'.");
+                        "Added keypair '" + name + "'.");
     }
 
-    @Command(name = "delete", description = "Deletes a keypair that no instance has.")
+    @Command(name = "delete", description = "Deletes an unused keypair.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,

@@ -11,7 +11,7 @@ final class Last {
     @Option(
             names = {"-n", "--last"},
             paramLabel = "N",
-            description = "Only the newest N; default: 1000.")
+            description = "Show only the newest N entries. Defaults to 1000.")
     int items = 1000;
 
     int items() {

@@ -31,7 +31,8 @@ public final class LinkOptions {
                             .description(
                                     number == 0
                                             ? "Address of this node for other nodes."
-                                            : "Further address; the highest priority wins.")
+                                            : "Additional address. The link with the highest"
+                                                    + " priority is preferred.")
                             .hidden(number > 1)
                             .setter(into(number))
                             .build());

@@ -9,9 +9,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** What leads connections to the instances of elastic clusters. */
-@Command(
-        name = "loadbalancer",
-        description = "Load balancers: what leads to the instances of elastic clusters.")
+@Command(name = "loadbalancer", description = "Shows the load balancers of elastic clusters.")
 public final class LoadBalancerCommands {
 
     private static final String ALL = "loadbalancers";

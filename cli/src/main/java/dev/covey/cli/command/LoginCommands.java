@@ -34,7 +34,8 @@ final class LoginCommands {
                             Json.object().put("server", server),
                             "Later commands go to " + server + ".");
         } catch (IOException e) {
-            throw new Refusal(ExitCode.FAILED, "Expected to remember it, but: " + e.getMessage());
+            throw new Refusal(
+                    ExitCode.FAILED, "Expected to save the login, but: " + e.getMessage());
         }
     }
 
@@ -43,7 +44,8 @@ final class LoginCommands {
             Contexts.ofUser().clear();
             connection.output().gone("context", "Forgotten.");
         } catch (IOException e) {
-            throw new Refusal(ExitCode.FAILED, "Expected to forget it, but: " + e.getMessage());
+            throw new Refusal(
+                    ExitCode.FAILED, "Expected to delete the saved login, but: " + e.getMessage());
         }
     }
 }

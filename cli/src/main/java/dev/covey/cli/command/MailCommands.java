@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** How the cluster mails codes and alarms. */
-@Command(name = "mail", description = "Mail to those who run the cluster: codes and alarms.")
+@Command(name = "mail", description = "Configures email for alarms and confirmation codes.")
 public final class MailCommands {
 
     private static final String MAIL = Api.of("mail");
 
-    @Command(name = "show", description = "Shows how mail is sent, and to whom.")
+    @Command(name = "show", description = "Shows the email settings.")
     void show(@Mixin Connection connection) {
         JsonNode mail = connection.client().get(Api.cluster()).json().path("mail");
         if (mail.isMissingNode()) {
@@ -31,8 +31,8 @@ public final class MailCommands {
     @Command(
             name = "set",
             description =
-                    "Says how mail is sent, and to whom. A password that was given before stays"
-                            + " while server and user do.")
+                    "Sets the mail server and recipients. A saved password is kept if the server"
+                            + " and user are unchanged.")
     void set(
             @Mixin Connection connection,
             @Mixin Way way,
@@ -47,7 +47,7 @@ public final class MailCommands {
                             paramLabel = "ADDRESS",
                             required = true,
                             split = ",",
-                            description = "Who gets codes and alarms; may be given again.")
+                            description = "Recipient of codes and alarms; repeatable.")
                     List<String> to) {
         ObjectNode body = way.body();
         body.put("from", from);
@@ -68,7 +68,7 @@ public final class MailCommands {
         @Option(
                 names = "--port",
                 paramLabel = "PORT",
-                description = "Default: 587, or 465 with tls, or 25 with none.")
+                description = "SMTP port. Defaults to 587, 465 with tls, or 25 with none.")
         @Nullable Integer port;
 
         @Option(
@@ -80,7 +80,7 @@ public final class MailCommands {
                                 + " themselves only.")
         String security = "starttls";
 
-        @Option(names = "--user", paramLabel = "NAME", description = "To log in as.")
+        @Option(names = "--user", paramLabel = "NAME", description = "SMTP user name.")
         @Nullable String user;
 
         @Option(names = "--password-stdin", description = "Read the password from standard input.")
@@ -96,7 +96,7 @@ public final class MailCommands {
         }
     }
 
-    @Command(name = "test", description = "Sends a message now and tells what the server said.")
+    @Command(name = "test", description = "Sends a test email and prints the server's reply.")
     void test(@Mixin Connection connection) {
         JsonNode answer = connection.client().post(MAIL + ":test", Api.body()).json();
         connection
@@ -104,10 +104,10 @@ public final class MailCommands {
                 .done(answer, "The mail server said: " + Cells.text(answer.path("answer")));
     }
 
-    @Command(name = "delete", description = "Forgets how mail is sent: no more is.")
+    @Command(name = "delete", description = "Turns email off.")
     void delete(@Mixin Connection connection, @Mixin Confirm confirm) {
-        confirm.ask("Send no more codes and alarms by mail");
+        confirm.ask("Stop sending codes and alarms by email");
         connection.client().delete(MAIL);
-        connection.output().gone("mail", "No more mail is sent.");
+        connection.output().gone("mail", "Email is turned off.");
     }
 }

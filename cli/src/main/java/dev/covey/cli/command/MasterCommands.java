@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Masters: who manages the cluster. */
-@Command(name = "master", description = "Masters: who manages the cluster.")
+@Command(name = "master", description = "Adds, removes and swaps masters.")
 public final class MasterCommands {
 
     private static final String ALL = "masters";
@@ -23,7 +23,7 @@ public final class MasterCommands {
         this.clock = clock;
     }
 
-    @Command(name = "add", description = "Has a node become a master; its work goes on.")
+    @Command(name = "add", description = "Promotes a node to master. Its workloads keep running.")
     void add(
             @Mixin Connection connection,
             @Mixin Patience patience,
@@ -57,14 +57,15 @@ public final class MasterCommands {
         };
     }
 
-    @Command(name = "remove", description = "Has a master become a worker.")
+    @Command(name = "remove", description = "Demotes a master to a worker.")
     void remove(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
             @Mixin Patience patience,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(names = "--plan", description = "Only show what it would mean.") boolean plan,
-            @Option(names = "--force", description = "Though the cluster survives less afterwards.")
+            @Option(names = "--plan", description = "Show the effect without changing anything.")
+                    boolean plan,
+            @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.")
                     boolean force) {
         Client client = connection.client();
         Output output = connection.output();
@@ -73,7 +74,7 @@ public final class MasterCommands {
             output.show(client.delete(path + "?plan=true").json());
             return;
         }
-        confirm.ask("Make a worker of master '" + node + "'");
+        confirm.ask("Demote master '" + node + "'");
         String id = client.get(Api.of(NodeCommands.ALL, node)).json().path("id").asString();
         client.delete(path + (force ? "?force=true" : ""));
         boolean there = !seat(client, id).isEmpty();
@@ -107,8 +108,8 @@ public final class MasterCommands {
     @Command(
             name = "swap",
             description =
-                    "Moves the management to a worker; the active master becomes a worker. Begins"
-                            + " when its code is given.")
+                    "Swaps the active master with a worker. The swap starts once you confirm it"
+                            + " with a code.")
     void swap(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "A worker.") String node) {

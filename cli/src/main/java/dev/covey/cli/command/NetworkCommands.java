@@ -11,9 +11,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Private networks of instances. */
-@Command(
-        name = "network",
-        description = "Networks in which instances reach each other, on whatever workers they are.")
+@Command(name = "network", description = "Manages private networks for instances.")
 public final class NetworkCommands {
 
     private static final String ALL = "networks";
@@ -39,16 +37,16 @@ public final class NetworkCommands {
                         .toList());
     }
 
-    @Command(name = "create", description = "Makes a network.")
+    @Command(name = "create", description = "Creates a network.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--range",
                             paramLabel = "CIDR",
                             description =
-                                    "Its addresses, such as 10.200.0.0/16; default: some that"
-                                            + " nobody has.")
+                                    "Address range, such as 10.200.0.0/16. Defaults to an unused"
+                                            + " range.")
                     @Nullable String range) {
         JsonNode made =
                 connection
@@ -63,7 +61,7 @@ public final class NetworkCommands {
                                 .formatted(name, Cells.text(made.path("range"))));
     }
 
-    @Command(name = "delete", description = "Deletes a network that no instance is in.")
+    @Command(name = "delete", description = "Deletes an unused network.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Nodes: the machines of the cluster. */
-@Command(name = "node", description = "Nodes: the machines of the cluster.")
+@Command(name = "node", description = "Manages the cluster's nodes.")
 public final class NodeCommands {
 
     static final String ALL = "nodes";
@@ -76,7 +76,7 @@ public final class NodeCommands {
         connection.output().show(connection.client().get(Api.of(ALL, node)).json());
     }
 
-    @Command(name = "connect", description = "Brings a server into the cluster over SSH.")
+    @Command(name = "connect", description = "Adds a server to the cluster over SSH.")
     void connect(
             @Mixin Connection connection,
             @Mixin Follow follow,
@@ -97,56 +97,65 @@ public final class NodeCommands {
         follow.until(connection, target.send(connection.client(), Api.of(ALL), wish), clock);
     }
 
-    @Command(name = "approve", description = "Lets a machine in that waits for it.")
+    @Command(name = "approve", description = "Approves a pending join request.")
     void approve(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "The name that it asks for, or its id.")
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "The requested node name, or the request's id.")
                     String machine) {
-        Waiting.decide(connection, machine, "approve", "'%s' with the key %s is let in.");
+        Waiting.decide(connection, machine, "approve", "'%s' with the key %s is approved.");
     }
 
-    @Command(name = "reject", description = "Refuses a machine that waits to be let in.")
+    @Command(name = "reject", description = "Rejects a pending join request.")
     void reject(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "The name that it asks for, or its id.")
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "The requested node name, or the request's id.")
                     String machine) {
         Waiting.decide(connection, machine, "reject", "'%s' with the key %s is rejected.");
     }
 
-    @Command(name = "update", description = "Changes a node.")
+    @Command(name = "update", description = "Updates a node.")
     void update(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(names = "--zone", paramLabel = "ZONE", description = "Its failure domain.")
+            @Option(
+                            names = "--zone",
+                            paramLabel = "ZONE",
+                            description = "The node's zone (failure domain).")
                     @Nullable String zone,
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
                             description =
-                                    "Refused unless it is what the node is: to change it, remove"
-                                            + " the node and let it join again.")
+                                    "Must match the node's current role; this command cannot change"
+                                            + " it.")
                     @Nullable String role,
             @Option(
                             names = "--public-address",
                             paramLabel = "HOST",
-                            description = "What users and other nodes dial.")
+                            description = "Public address that users and other nodes connect to.")
                     @Nullable String publicAddress,
             @Option(
                             names = "--coefficient",
                             paramLabel = "N",
-                            description = "1 counts traffic once, 2 twice, 0 not at all.")
+                            description =
+                                    "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at"
+                                            + " all.")
                     @Nullable BigDecimal coefficient,
             @Option(
                             names = "--stand-in",
                             paramLabel = "DURATION",
                             description =
-                                    "Have this worker take the place of a master that is lost for"
-                                            + " so long, such as 10m; 0s: never.")
+                                    "Promote this worker when a master has been lost for this long,"
+                                            + " such as 10m. 0s turns it off.")
                     @Nullable String standIn,
             @Option(
                             names = "--label",
                             paramLabel = "K=V",
-                            description = "A label, repeatable; K= takes it off.")
+                            description = "Label to set; repeatable. K= removes it.")
                     @Nullable Map<String, String> labels) {
         Integer milli = coefficient == null ? null : Api.milli("--coefficient", coefficient);
         var body =
@@ -164,14 +173,14 @@ public final class NodeCommands {
                 .output()
                 .done(
                         connection.client().patch(Api.of(ALL, node), body).json(),
-                        "Node '" + node + "' is changed.");
+                        "Node '" + node + "' is updated.");
     }
 
-    @Command(name = "rename", description = "Gives a node another name.")
+    @Command(name = "rename", description = "Renames a node.")
     void rename(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Parameters(paramLabel = "NEW", description = "The other name.") String name) {
+            @Parameters(paramLabel = "NEW", description = "New name.") String name) {
         var body = Api.body("name", name);
         connection
                 .output()
@@ -182,7 +191,7 @@ public final class NodeCommands {
 
     @Command(
             name = "readdress",
-            description = "Says where other nodes reach a node, in place of what was known.")
+            description = "Changes the addresses that other nodes use for a node.")
     void readdress(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
@@ -194,14 +203,14 @@ public final class NodeCommands {
                 .output()
                 .done(
                         connection.client().patch(Api.of(ALL, node), body).json(),
-                        "Node '" + node + "' is reached there.");
+                        "Node '" + node + "' has its new addresses.");
     }
 
     @Command(
             name = "drain",
             description =
-                    "Gives the node no new users and no new work. Instances that can move are"
-                            + " started elsewhere.")
+                    "Moves work off a node. It gets no new users or instances, and movable"
+                            + " instances start elsewhere.")
     void drain(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
@@ -209,7 +218,7 @@ public final class NodeCommands {
         connection.output().done(changed.json(), "Node '" + node + "' is drained.");
     }
 
-    @Command(name = "maintenance", description = "Sets the node aside for work on the machine.")
+    @Command(name = "maintenance", description = "Puts a node into maintenance mode.")
     void maintenance(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
@@ -217,7 +226,9 @@ public final class NodeCommands {
         connection.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
     }
 
-    @Command(name = "resume", description = "Ends draining and maintenance.")
+    @Command(
+            name = "resume",
+            description = "Returns a node to service after a drain or maintenance.")
     void resume(
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
@@ -225,15 +236,18 @@ public final class NodeCommands {
         connection.output().done(changed.json(), "Node '" + node + "' takes users again.");
     }
 
-    @Command(name = "remove", description = "Removes a node for ever; its keys are refused after.")
+    @Command(name = "remove", description = "Removes a node permanently and revokes its keys.")
     void remove(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(names = "--plan", description = "Only show what would go.") boolean plan,
+            @Option(
+                            names = "--plan",
+                            description = "Show what would be removed without changing anything.")
+                    boolean plan,
             @Option(
                             names = "--force",
-                            description = "Though it is a master and the cluster survives less.")
+                            description = "Remove a master even if this lowers fault tolerance.")
                     boolean force) {
         if (plan) {
             connection
@@ -241,7 +255,7 @@ public final class NodeCommands {
                     .show(connection.client().delete(Api.of(ALL, node) + "?plan=true").json());
             return;
         }
-        confirm.ask("Remove node '" + node + "' for ever");
+        confirm.ask("Remove node '" + node + "' forever");
         connection.client().delete(Api.of(ALL, node) + (force ? "?force=true" : ""));
         connection.output().gone(node, "Node '" + node + "' is removed.");
     }

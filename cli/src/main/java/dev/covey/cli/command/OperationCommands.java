@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Operations: long jobs with stages. */
-@Command(name = "operation", description = "Operations: long jobs with stages, log and result.")
+@Command(name = "operation", description = "Shows and controls long-running operations.")
 public final class OperationCommands {
 
     private static final String ALL = "operations";
@@ -52,7 +52,7 @@ public final class OperationCommands {
             @Option(
                             names = "--code",
                             description =
-                                    "Only the code that it waits for; for root on the active"
+                                    "Print only the confirmation code. Requires root on the active"
                                             + " master.")
                     boolean code) {
         if (code) {
@@ -87,12 +87,13 @@ public final class OperationCommands {
         }
     }
 
-    @Command(name = "confirm", description = "Gives the code that an operation waits for.")
+    @Command(name = "confirm", description = "Confirms an operation with its code.")
     void confirm(
             @Mixin Connection connection,
             @Mixin Follow follow,
             @Parameters(paramLabel = "OPERATION", description = "Its id.") String id,
-            @Parameters(paramLabel = "CODE", description = "Eight digits.") String code) {
+            @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.")
+                    String code) {
         var confirmed =
                 connection.client().post(Api.of(ALL, id) + ":confirm", Api.body("code", code));
         follow.until(connection, confirmed.json(), clock);
@@ -101,8 +102,8 @@ public final class OperationCommands {
     @Command(
             name = "retry",
             description =
-                    "Tries a failed operation again. How to log in is forgotten after each attempt:"
-                            + " give it anew.")
+                    "Retries a failed operation. SSH credentials are not stored, so provide them"
+                            + " again.")
     void retry(
             @Mixin Connection connection,
             @Mixin Follow follow,
@@ -122,11 +123,11 @@ public final class OperationCommands {
         follow.until(connection, started, clock);
     }
 
-    @Command(name = "cancel", description = "Asks an operation to stop.")
+    @Command(name = "cancel", description = "Cancels an operation.")
     void cancel(
             @Mixin Connection connection,
             @Parameters(paramLabel = "OPERATION", description = "Its id.") String id) {
         var changed = connection.client().post(Api.of(ALL, id) + ":cancel", Api.body());
-        connection.output().done(changed.json(), "Operation " + id + " is asked to stop.");
+        connection.output().done(changed.json(), "Operation " + id + " is being cancelled.");
     }
 }

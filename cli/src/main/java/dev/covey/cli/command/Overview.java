@@ -127,7 +127,10 @@ final class Overview {
                         Column.at("ONLINE", "/online"));
         connection
                 .output()
-                .list(connection.client().list(Api.of("metrics")), table, "No node reports.");
+                .list(
+                        connection.client().list(Api.of("metrics")),
+                        table,
+                        "No node has reported metrics.");
     }
 
     static void events(Connection connection, boolean follow, int last) {
@@ -145,7 +148,7 @@ final class Overview {
                 .list(
                         connection.client().list(Api.of("events"), last),
                         table,
-                        "Nothing has happened.");
+                        "There are no events.");
     }
 
     private static void follow(Connection connection, int last) {

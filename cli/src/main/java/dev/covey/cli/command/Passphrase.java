@@ -17,7 +17,8 @@ public final class Passphrase {
             names = "--passphrase-file",
             paramLabel = "FILE",
             description =
-                    "Its first line is the passphrase of the backups; - for standard input. Or set "
+                    "File that contains the backup passphrase, or - for standard input."
+                            + " Alternatively, set "
                             + VARIABLE
                             + ".")
     @Nullable Path file;

@@ -20,13 +20,13 @@ final class Patience {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Wait until it has ended (default), or return at once.")
+            description = "Wait for completion (default), or return immediately.")
     boolean wait = true;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait at most, such as 10m; default: 1h.")
+            description = "Maximum time to wait, such as 10m. Defaults to 1h.")
     String timeout = "1h";
 
     /**
@@ -52,12 +52,12 @@ final class Patience {
                     event = events.next(() -> clock.instant().isBefore(end));
                 }
             } catch (IOException e) {
-                connection.output().note("The stream of events broke off; asking again.");
+                connection.output().note("The event stream was interrupted; reconnecting.");
             }
         }
         if (!clock.instant().isBefore(end)) {
             throw new Refusal(ExitCode.UNKNOWN, late);
         }
-        throw new Refusal(ExitCode.UNAVAILABLE, "The stream of events breaks off again and again.");
+        throw new Refusal(ExitCode.UNAVAILABLE, "The event stream keeps disconnecting.");
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
 /** The quorum: whether the masters can decide, and what that survives. */
-@Command(name = "quorum", description = "The quorum: who votes, and what the cluster survives.")
+@Command(name = "quorum", description = "Shows and recovers the masters' quorum.")
 public final class QuorumCommands {
 
     private static final Table MEMBERS =
@@ -28,9 +28,7 @@ public final class QuorumCommands {
                     Column.at("CLOCK AHEAD MS", "/clockAheadMillis"),
                     Column.at("ID", "/node"));
 
-    @Command(
-            name = "show",
-            description = "Whether there is a quorum, who votes, and what may be lost.")
+    @Command(name = "show", description = "Shows the voters and the fault tolerance.")
     void show(@Mixin Connection connection, @Mixin StatusOptions options) {
         StatusReport report = report(connection, options);
         JsonNode masters = report.masters();

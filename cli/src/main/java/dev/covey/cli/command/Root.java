@@ -28,7 +28,7 @@ public final class Root {
         return statusSource;
     }
 
-    @Command(name = "status", description = "How the cluster is, and what to do if it is not well.")
+    @Command(name = "status", description = "Shows the cluster's health and suggests fixes.")
     void status(@Mixin Connection connection, @Mixin StatusOptions options) {
         Overview.status(connection, options);
     }
@@ -38,7 +38,7 @@ public final class Root {
         NodeCommands.print(connection, options);
     }
 
-    @Command(name = "masters", description = "Lists masters: who is active, who votes, who lags.")
+    @Command(name = "masters", description = "Lists masters with their role, vote and lag.")
     void masters(@Mixin Connection connection, @Mixin StatusOptions options) {
         Overview.masters(connection, options);
     }
@@ -46,11 +46,10 @@ public final class Root {
     @Command(
             name = "links",
             description = {
-                "Lists the addresses under which nodes reach each other. Where a master has"
-                        + " several,",
-                "the others watch them all and use the best: shown is how many of them it answers,"
-                        + " for",
-                "how many it carries, and the worst round trip and share of late answers."
+                "Lists the network links between nodes.",
+                "If a master has several links, other nodes monitor them all and use the best one.",
+                "The table shows how many nodes reach and use each link, and the worst latency and"
+                        + " loss."
             })
     void links(@Mixin Connection connection) {
         LinkCommands.print(connection);
@@ -61,41 +60,39 @@ public final class Root {
         OperationCommands.print(connection);
     }
 
-    @Command(name = "events", description = "What happened; -f goes on.")
+    @Command(name = "events", description = "Lists cluster events.")
     void events(
             @Mixin Connection connection,
             @Mixin Last last,
             @Option(
                             names = {"-f", "--follow"},
-                            description = "Go on with what happens.")
+                            description = "Keep streaming new events.")
                     boolean follow) {
         Overview.events(connection, follow, last.items());
     }
 
-    @Command(name = "top", description = "What the nodes are doing now.")
+    @Command(name = "top", description = "Shows the current load of each node.")
     void top(@Mixin Connection connection) {
         Overview.top(connection);
     }
 
-    @Command(
-            name = "join-info",
-            description = "Makes a join string: one line that lets a server in.")
+    @Command(name = "join-info", description = "Creates a join string for adding a server.")
     void joinInfo(@Mixin Connection connection, @Mixin JoinCommands.Wish wish) {
         JoinCommands.joinInfo(connection, wish);
     }
 
-    @Command(
-            name = "login",
-            description =
-                    "Remembers --server and --token (better: COVEY_TOKEN) for later commands.")
+    @Command(name = "login", description = "Saves a server and token for later commands.")
     void login(
             @Mixin Connection connection,
-            @Option(names = "--ca", paramLabel = "FILE", description = "The cluster's authorities.")
+            @Option(
+                            names = "--ca",
+                            paramLabel = "FILE",
+                            description = "File with the cluster's CA certificates.")
                     @Nullable Path authorities) {
         LoginCommands.login(connection, authorities);
     }
 
-    @Command(name = "logout", description = "Forgets what login remembered.")
+    @Command(name = "logout", description = "Deletes the saved login.")
     void logout(@Mixin Connection connection) {
         LoginCommands.logout(connection);
     }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Routes: named pools of inbounds. */
-@Command(name = "route", description = "Routes: named pools of inbounds, one line in a user's app.")
+@Command(name = "route", description = "Manages routes (pools of inbounds).")
 public final class RouteCommands {
 
     private static final String ALL = "routes";
@@ -35,10 +35,10 @@ public final class RouteCommands {
         connection.output().show(connection.client().get(Api.of(ALL, name)).json());
     }
 
-    @Command(name = "create", description = "Makes a route.")
+    @Command(name = "create", description = "Creates a route.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
@@ -52,11 +52,11 @@ public final class RouteCommands {
                         "Route '" + name + "' is there.");
     }
 
-    @Command(name = "update", description = "Changes a route.")
+    @Command(name = "update", description = "Updates a route.")
     void update(
             @Mixin Connection connection,
             @Parameters(paramLabel = "ROUTE", description = "The route's name or id.") String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "Another name.")
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
                     @Nullable String other,
             @Option(
                             names = "--algorithm",
@@ -68,10 +68,10 @@ public final class RouteCommands {
                 .output()
                 .done(
                         connection.client().patch(Api.of(ALL, name), body).json(),
-                        "Route '" + name + "' is changed.");
+                        "Route '" + name + "' is updated.");
     }
 
-    @Command(name = "delete", description = "Deletes a route; its inbounds stay.")
+    @Command(name = "delete", description = "Deletes a route and keeps its inbounds.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,

@@ -19,10 +19,13 @@ final class SshTarget {
     private static final Pattern FORM =
             Pattern.compile("(?:([^@\\s]{1,32})@)?(\\[[^\\]]+]|[^:\\s]+)(?::([0-9]{1,5}))?");
 
-    @Parameters(paramLabel = "[USER@]HOST[:PORT]", description = "Where its SSH server is.")
+    @Parameters(paramLabel = "[USER@]HOST[:PORT]", description = "SSH address of the server.")
     String target = "";
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Its failure domain.")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "The node's zone (failure domain).")
     @Nullable String zone;
 
     @Mixin SshLogin login = new SshLogin();
@@ -83,7 +86,7 @@ final class SshTarget {
                         .map(
                                 c ->
                                         c.readLine(
-                                                "%s shows the key %s. Is it its own? [y/N] ",
+                                                "%s presents the host key %s. Trust it? [y/N] ",
                                                 target, key))
                         .orElse("");
         if (answer.strip().equalsIgnoreCase("y")) {

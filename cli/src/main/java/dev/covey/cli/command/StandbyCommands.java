@@ -10,9 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Copies of the cluster elsewhere: observers, which follow and never vote. */
-@Command(
-        name = "standby",
-        description = "Copies of the cluster elsewhere, ready to go on when all else is lost.")
+@Command(name = "standby", description = "Manages off-site standby copies of the cluster.")
 public final class StandbyCommands {
 
     private static final Table TABLE =
@@ -24,7 +22,7 @@ public final class StandbyCommands {
                     Column.at("HEARD MS AGO", "/lastContactMillis"),
                     Column.at("ID", "/node"));
 
-    @Command(name = "status", description = "Lists the observers, and how far behind each is.")
+    @Command(name = "status", description = "Lists observers and their replication lag.")
     void status(@Mixin Connection connection) {
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
@@ -38,7 +36,7 @@ public final class StandbyCommands {
                 .list(
                         answer,
                         TABLE,
-                        "Nobody follows from elsewhere. Make a line for a machine there with 'covey"
-                                + " join-info --role observer'.");
+                        "There are no observers. Create a join string for one with 'covey join-info"
+                                + " --role observer'.");
     }
 }

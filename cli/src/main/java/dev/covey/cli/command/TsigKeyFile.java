@@ -31,7 +31,7 @@ final class TsigKeyFile {
         } catch (IOException e) {
             throw new Refusal(
                     ExitCode.FAILED,
-                    "Expected to read %s, but it is not there, or not for you.".formatted(file));
+                    "Expected to read %s, but it is missing or not readable.".formatted(file));
         }
     }
 

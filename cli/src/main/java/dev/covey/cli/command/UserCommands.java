@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Users: accounts of the VPN. */
-@Command(name = "user", description = "Users: accounts of the VPN, one subscription link each.")
+@Command(name = "user", description = "Manages VPN users and their subscription links.")
 public final class UserCommands {
 
     private static final String ALL = "users";
@@ -34,7 +34,7 @@ public final class UserCommands {
             @Option(
                             names = "--search",
                             paramLabel = "TEXT",
-                            description = "Only users whose names contain it.")
+                            description = "List only users whose name contains this text.")
                     @Nullable String search) {
         Table table =
                 new Table(
@@ -60,20 +60,26 @@ public final class UserCommands {
         connection.output().show(connection.client().get(Api.of(ALL, name)).json());
     }
 
-    @Command(name = "create", description = "Makes a user.")
+    @Command(name = "create", description = "Creates a user.")
     void create(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NAME", description = "What it is to be called.") String name,
-            @Option(names = "--limit", paramLabel = "SIZE", description = "Such as 50GB; 0: none.")
+            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
+            @Option(
+                            names = "--limit",
+                            paramLabel = "SIZE",
+                            description = "Data limit, such as 50GB; 0 means unlimited.")
                     @Nullable String limit,
-            @Option(names = "--expires", paramLabel = "WHEN", description = "A date, or 30d.")
+            @Option(
+                            names = "--expires",
+                            paramLabel = "WHEN",
+                            description = "Expiry date, or a duration such as 30d.")
                     @Nullable String expires,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
                             description = "Only these routes; repeatable. Default: all.")
                     @Nullable List<String> routes,
-            @Option(names = "--note", paramLabel = "TEXT", description = "A remark of your own.")
+            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note) {
         ObjectNode body = body(limit, expires, routes, note);
         body.put("name", name);
@@ -81,30 +87,37 @@ public final class UserCommands {
                 .output()
                 .done(
                         connection.client().post(Api.of(ALL), body).json(),
-                        "User '%s' is there. Their link: covey user link %s".formatted(name, name));
+                        "User '%s' created. Get their link with: covey user link %s"
+                                .formatted(name, name));
     }
 
-    @Command(name = "update", description = "Changes a user; --expires never lifts the expiry.")
+    @Command(name = "update", description = "Updates a user.")
     void update(
             @Mixin Connection connection,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--name", paramLabel = "NEW", description = "Another name.")
+            @Option(names = "--name", paramLabel = "NEW", description = "New name.")
                     @Nullable String other,
-            @Option(names = "--limit", paramLabel = "SIZE", description = "Such as 50GB; 0: none.")
+            @Option(
+                            names = "--limit",
+                            paramLabel = "SIZE",
+                            description = "Data limit, such as 50GB; 0 means unlimited.")
                     @Nullable String limit,
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
-                            description = "A date, 30d from now, or never.")
+                            description = "Expiry date, a duration such as 30d, or 'never'.")
                     @Nullable String expires,
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
                             description = "Only these routes; repeatable. '' for all.")
                     @Nullable List<String> routes,
-            @Option(names = "--note", paramLabel = "TEXT", description = "A remark of your own.")
+            @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note,
-            @Option(names = "--enabled", negatable = true, description = "Let the user in, or not.")
+            @Option(
+                            names = "--enabled",
+                            negatable = true,
+                            description = "Enable or disable the user.")
                     @Nullable Boolean enabled) {
         ObjectNode body = body(limit, expires, routes, note);
         if (other != null) {
@@ -117,10 +130,10 @@ public final class UserCommands {
                 .output()
                 .done(
                         connection.client().patch(Api.of(ALL, name), body).json(),
-                        "User '" + name + "' is changed.");
+                        "User '" + name + "' is updated.");
     }
 
-    @Command(name = "delete", description = "Deletes a user; live connections are cut.")
+    @Command(name = "delete", description = "Deletes a user and closes their connections.")
     void delete(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
@@ -130,13 +143,11 @@ public final class UserCommands {
         connection.output().gone(name, "User '" + name + "' is gone.");
     }
 
-    @Command(
-            name = "link",
-            description = "Prints the subscription link; --direct the client links.")
+    @Command(name = "link", description = "Prints a user's subscription link.")
     void link(
             @Mixin Connection connection,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--direct", description = "Links that apps take without fetching.")
+            @Option(names = "--direct", description = "Print direct client links instead.")
                     boolean direct) {
         JsonNode links = connection.client().get(Api.of(ALL, name) + "/link").json();
         if (connection.output().machine()) {
@@ -158,7 +169,7 @@ public final class UserCommands {
     void qr(
             @Mixin Connection connection,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
-            @Option(names = "--direct", description = "The first client link instead.")
+            @Option(names = "--direct", description = "Show the first direct client link instead.")
                     boolean direct) {
         JsonNode links = connection.client().get(Api.of(ALL, name) + "/link").json();
         String text =
@@ -172,7 +183,7 @@ public final class UserCommands {
         }
     }
 
-    @Command(name = "reset", description = "Sets the used traffic to zero.")
+    @Command(name = "reset", description = "Resets a user's traffic usage to zero.")
     void reset(
             @Mixin Connection connection,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
@@ -180,12 +191,12 @@ public final class UserCommands {
         connection.output().done(changed.json(), "User '" + name + "' starts again at zero.");
     }
 
-    @Command(name = "revoke", description = "Gives a new link and credential; the old ones end.")
+    @Command(name = "revoke", description = "Replaces a user's link and credential.")
     void revoke(
             @Mixin Connection connection,
             @Mixin Confirm confirm,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
-        confirm.ask("End all links of user '" + name + "'");
+        confirm.ask("Revoke all links of user '" + name + "'");
         var changed = connection.client().post(Api.of(ALL, name) + ":revoke", Api.body());
         connection
                 .output()

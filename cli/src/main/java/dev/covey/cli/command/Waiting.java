@@ -39,7 +39,7 @@ final class Waiting {
                         Column.at("KEY", "/fingerprint"),
                         Column.time("UNTIL", "/expiresAt"),
                         Column.at("ID", "/id"));
-        connection.output().list(answer, table, "Nobody waits to be let in.");
+        connection.output().list(answer, table, "There are no pending join requests.");
     }
 
     /** Lets the machine of that name or id in, or rejects it. */

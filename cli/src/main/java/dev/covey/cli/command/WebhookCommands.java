@@ -13,12 +13,12 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Who the cluster tells of events by HTTP. */
-@Command(name = "webhook", description = "Events as signed HTTP requests, for pagers and chats.")
+@Command(name = "webhook", description = "Configures a webhook for events.")
 public final class WebhookCommands {
 
     private static final String WEBHOOK = Api.of("webhook");
 
-    @Command(name = "show", description = "Shows who is told, and of what.")
+    @Command(name = "show", description = "Shows the webhook settings.")
     void show(@Mixin Connection connection) {
         JsonNode webhook = connection.client().get(Api.cluster()).json().path("webhook");
         if (webhook.isMissingNode()) {
@@ -32,21 +32,23 @@ public final class WebhookCommands {
     @Command(
             name = "set",
             description =
-                    "Has each event sent to an address, signed as Standard Webhooks has it. Prints"
-                            + " the secret to check signatures with.")
+                    "Sets the webhook URL and prints the signing secret. Requests follow the"
+                            + " Standard Webhooks specification.")
     void set(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "URL", description = "Where messages go, by https.")
+            @Parameters(paramLabel = "URL", description = "HTTPS URL that receives events.")
                     String url,
             @Option(
                             names = "--severity",
                             paramLabel = "notice|warning|alarm",
                             defaultValue = "warning",
-                            description = "Of the least event that is told (default: warning).")
+                            description = "Minimum severity to send. Defaults to warning.")
                     String severity,
             @Option(
                             names = "--secret-stdin",
-                            description = "Read the secret from standard input, not make one.")
+                            description =
+                                    "Read the secret from standard input instead of generating"
+                                            + " one.")
                     boolean secretFromInput) {
         String secret = secretFromInput ? Secrets.fromInput() : secret();
         JsonNode answer =
@@ -54,7 +56,7 @@ public final class WebhookCommands {
                         .client()
                         .put(WEBHOOK, Api.body("url", url, "secret", secret, "severity", severity))
                         .json();
-        String told = "Events are told. Try it with 'covey webhook test'.";
+        String told = "Webhook saved. Try it with 'covey webhook test'.";
         connection
                 .output()
                 .done(
@@ -78,16 +80,16 @@ public final class WebhookCommands {
         return "whsec_" + Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    @Command(name = "test", description = "Sends a message now and tells what was answered.")
+    @Command(name = "test", description = "Sends a test message and prints the response.")
     void test(@Mixin Connection connection) {
         JsonNode answer = connection.client().post(WEBHOOK + ":test", Api.body()).json();
         connection.output().done(answer, "The answer: " + Cells.text(answer.path("answer")));
     }
 
-    @Command(name = "delete", description = "Tells nobody of events any more.")
+    @Command(name = "delete", description = "Removes the webhook.")
     void delete(@Mixin Connection connection, @Mixin Confirm confirm) {
-        confirm.ask("Tell nobody of events by HTTP any more");
+        confirm.ask("Remove the webhook");
         connection.client().delete(WEBHOOK);
-        connection.output().gone("webhook", "Nobody is told of events by HTTP any more.");
+        connection.output().gone("webhook", "Webhook removed.");
     }
 }

@@ -109,7 +109,7 @@ final class Admittance {
         return new ProblemException(
                 new Problem.Failed(
                         UNANSWERED,
-                        "Expected an answer of %s, but: %s. This machine may have been let in. Repeat the same command: it goes on from here, even if the join string is used up by it."
+                        "Expected an answer from %s, but: %s. This machine may have been admitted. Repeat the same command to resume, even if the join string is now used up."
                                 .formatted(master, why)));
     }
 

@@ -146,7 +146,7 @@ final class JoinClient {
     static String reason(Exception e) {
         String plain =
                 switch (e) {
-                    case UnknownHostException _ -> "its name is not known here";
+                    case UnknownHostException _ -> "its name does not resolve";
                     case Exception _ when e.getMessage() != null -> e.getMessage();
                     default -> "no connection";
                 };

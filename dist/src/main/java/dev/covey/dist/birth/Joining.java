@@ -282,7 +282,8 @@ public final class Joining {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
-                    new Problem.Malformed("malformed_reply", "The master's answer is damaged."));
+                    new Problem.Malformed(
+                            "malformed_reply", "The master's response is malformed."));
         }
     }
 }

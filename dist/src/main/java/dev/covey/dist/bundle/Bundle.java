@@ -113,7 +113,7 @@ public final class Bundle {
                 packed();
             }
         } catch (IOException | ProblemException e) {
-            LOG.warn("The program is not packed yet for further servers: {}", e.getMessage());
+            LOG.warn("Cannot package the program for other servers yet: {}", e.getMessage());
         }
     }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Founds a cluster. */
-@Command(name = "create", description = "Founds a cluster on this machine and runs its first node.")
+@Command(name = "create", description = "Creates a cluster and runs its first node.")
 final class CreateCommand implements Runnable {
 
     @Mixin Connection connection = new Connection();
@@ -24,10 +24,10 @@ final class CreateCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "The cluster's name.")
     String name = "";
 
-    @Option(names = "--no-worker", description = "A master that carries no traffic.")
+    @Option(names = "--no-worker", description = "Make this node a master only, without workloads.")
     boolean noWorker;
 
-    @Option(names = "--service", description = "Run in the background, also after logout.")
+    @Option(names = "--service", description = "Run as a background service.")
     boolean service;
 
     @Override
@@ -35,7 +35,7 @@ final class CreateCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Nodes.needNone(directory);
         found(directory, name, options.plan(), noWorker);
-        connection.output().note("Cluster '" + name + "' is founded.");
+        connection.output().note("Cluster '" + name + "' is created.");
         connection
                 .output()
                 .note("The password of 'admin' is in " + directory.adminPassword() + ".");

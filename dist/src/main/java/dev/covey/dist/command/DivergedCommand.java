@@ -27,9 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "diverged",
         description = {
-            "On a master that a recovery has left outside: lists what only it has. Changes nothing;"
-                    + " the",
-            "data stays as it is until 'covey leave'."
+            "Lists changes that a recovery left behind on this master.",
+            "The command changes nothing. The data is kept until you run 'covey leave'."
         })
 final class DivergedCommand implements Runnable {
 
@@ -103,8 +102,8 @@ final class DivergedCommand implements Runnable {
         output.list(answer, CHANGES, "Nothing: the cluster has all that this master has.");
         if (!output.machine()) {
             output.note(
-                    "Do again there what is still wanted. Then 'covey leave --yes' (--keep-data"
-                            + " puts the data aside) and join anew.");
+                    "Repeat the changes that you still need. Then run 'covey leave --yes'"
+                            + " (--keep-data keeps a copy) and join again.");
         }
     }
 }

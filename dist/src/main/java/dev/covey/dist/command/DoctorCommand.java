@@ -24,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "doctor",
         description =
-                "Checks this machine, the network and the quorum, and says what to do."
-                        + " Ends with 1 if something is wrong.")
+                "Checks this machine, the network and the quorum. Suggests fixes, and exits with 1"
+                        + " if a check fails.")
 final class DoctorCommand implements Runnable {
 
     @Mixin Connection connection = new Connection();
@@ -55,7 +55,7 @@ final class DoctorCommand implements Runnable {
         }
         long bad = findings.stream().filter(f -> f.verdict() == Verdict.BAD).count();
         if (bad > 0) {
-            throw new Refusal(ExitCode.FAILED, bad + " of these must be mended.");
+            throw new Refusal(ExitCode.FAILED, bad + " of these must be fixed.");
         }
     }
 

@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
 /** Joins a cluster as a copy of it that never votes. */
 @Command(
         name = "follow",
-        description = "Makes this machine an observer, with a line of 'join-info --role observer'.")
+        description =
+                "Joins this machine as an observer. Use a join string from 'join-info --role"
+                        + " observer'.")
 final class FollowCommand extends JoinCommand {
 
     @Override

@@ -38,13 +38,15 @@ class JoinCommand implements Runnable {
             description = "The join string; '-' reads it from standard input.")
     String string = "";
 
-    @Option(names = "--dry-run", description = "Make every check and join nothing.")
+    @Option(names = "--dry-run", description = "Run all checks without joining.")
     boolean dryRun;
 
-    @Option(names = "--leave-current", description = "Put the node that is here aside first.")
+    @Option(
+            names = "--leave-current",
+            description = "Move this machine's current node data aside first.")
     boolean leaveCurrent;
 
-    @Option(names = "--service", description = "Run in the background, also after logout.")
+    @Option(names = "--service", description = "Run as a background service.")
     boolean service;
 
     @Override
@@ -71,7 +73,7 @@ class JoinCommand implements Runnable {
             connection.output().note("The node that was here is kept in " + directory.moveAside());
         }
         if (directory.unfinished()) {
-            connection.output().note("A join that was begun here goes on.");
+            connection.output().note("Resuming an interrupted join.");
         }
         NodeFile node = joined(joining, parsed, directory, plan);
         connection

@@ -21,26 +21,24 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Takes this machine out of its cluster; the program stays. */
-@Command(
-        name = "leave",
-        description = "Takes this machine out of its cluster, for ever, and deletes its data.")
+@Command(name = "leave", description = "Leaves the cluster permanently and deletes local data.")
 final class LeaveCommand implements Runnable {
 
     private static final Duration END = Duration.ofSeconds(60);
 
     @Mixin Connection connection = new Connection();
 
-    @Option(names = "--keep-data", description = "Leave the data directory, put aside.")
+    @Option(
+            names = "--keep-data",
+            description = "Move the data directory aside instead of deleting it.")
     boolean keepData;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do it without asking.")
+            description = "Skip the confirmation.")
     boolean yes;
 
-    @Option(
-            names = "--force",
-            description = "Though the cluster survives less without this master.")
+    @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.")
     boolean force;
 
     @Override
@@ -50,7 +48,7 @@ final class LeaveCommand implements Runnable {
         if (!yes) {
             throw new Refusal(
                     ExitCode.USAGE,
-                    "Expected --yes, because node '%s' leaves cluster '%s' for ever."
+                    "Expected --yes, because node '%s' leaves cluster '%s' permanently."
                             .formatted(node.name(), node.clusterName()));
         }
         needNoOthers(directory);

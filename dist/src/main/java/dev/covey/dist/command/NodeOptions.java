@@ -33,7 +33,9 @@ final class NodeOptions {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "Default: all addresses. One address is also the default of --link0.")
+            description =
+                    "Address to listen on. Defaults to all. It also becomes the default of"
+                            + " --link0.")
     @Nullable String listen;
 
     @Option(
@@ -45,7 +47,9 @@ final class NodeOptions {
     @Option(
             names = "--public-address",
             paramLabel = "HOST",
-            description = "What users and other nodes dial; default: the first link.")
+            description =
+                    "Public address that users and other nodes connect to. Defaults to the first"
+                            + " link.")
     @Nullable String publicAddress;
 
     @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate of the console.")
@@ -57,7 +61,10 @@ final class NodeOptions {
     @Option(names = "--zone", description = "Failure domain: rack, data centre, provider.")
     @Nullable String zone;
 
-    @Option(names = "--node-name", paramLabel = "NAME", description = "Default: the host name.")
+    @Option(
+            names = "--node-name",
+            paramLabel = "NAME",
+            description = "Node name. Defaults to the host name.")
     @Nullable String nodeName;
 
     private final LinkOptions links = new LinkOptions();
@@ -109,7 +116,7 @@ final class NodeOptions {
     }
 
     /**
-     * Gives a node that is there already what the options ask for; true if it has to start anew to
+     * Gives a node that is there already what the options ask for; true if it has to start again to
      * heed that. What a node cannot change, or not from here, is refused with the remedy. What the
      * cluster has to know as well is for {@link #tell}.
      */

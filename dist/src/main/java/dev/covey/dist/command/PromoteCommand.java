@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "promote",
         description = {
-            "On an observer, when all masters are lost: it goes on in their place, as with 'quorum",
-            "recover'. Shows what would be done; --yes does it. While a master leads, use 'master"
-                    + " swap'."
+            "Promotes this observer after all masters are lost.",
+            "Without --yes, it only shows the plan. If a master is still active, use 'master swap'"
+                    + " instead."
         })
 final class PromoteCommand extends RecoverCommand {}

@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reconnect",
         description = {
-            "Tells this worker where its master is now, if all addresses that it knows are gone:"
-                    + " after",
-            "a restore on a machine with another address. What it serves, it goes on serving."
+            "Points this worker at a master's new address.",
+            "Use it after restoring a backup on a machine with another address. Workloads keep"
+                    + " running."
         })
 final class ReconnectCommand implements Runnable {
 

@@ -31,11 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "recover",
         description = {
-            "On a master that is left when most are lost for good: shows what each has, and what"
-                    + " would",
-            "be done. With --yes this master goes on alone, in a new epoch; the others are left"
-                    + " outside",
-            "for ever. A service is stopped meanwhile and started again."
+            "Recovers a cluster that has lost most of its masters.",
+            "Run it on a surviving master to see the plan. With --yes, this master continues alone"
+                    + " in a new epoch and the others are excluded permanently.",
+            "If the node runs as a service, it is restarted."
         })
 class RecoverCommand implements Runnable {
 
@@ -48,7 +47,7 @@ class RecoverCommand implements Runnable {
 
     @Option(
             names = RecoveryPlan.ACCEPT,
-            description = "Also if a master that answers has more, or most of them answer.")
+            description = "Proceed even if another master has newer data or a majority responds.")
     boolean acceptLoss;
 
     private final Clock clock = Clock.system();
@@ -160,7 +159,7 @@ class RecoverCommand implements Runnable {
             output.note("Now start it: 'systemctl start covey' or 'covey server'.");
         }
         output.note(
-                "Then bring in two masters, each with a line of its own: covey join-info --role"
+                "Then add two masters, each with its own join string: covey join-info --role"
                         + " master");
     }
 }

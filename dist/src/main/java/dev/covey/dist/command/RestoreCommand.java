@@ -29,13 +29,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a lost cluster anew. */
+/** Makes a lost cluster again. */
 @Command(
         name = "restore",
         description = {
-            "On a machine without a node: makes the cluster of a backup anew, with this machine in"
-                    + " place",
-            "of the master that wrote it, and runs it. The old masters are left outside for ever."
+            "Restores a cluster from a backup on an empty machine.",
+            "This machine replaces the master that wrote the backup. The old masters are excluded"
+                    + " permanently."
         })
 final class RestoreCommand implements Runnable {
 
@@ -48,19 +48,18 @@ final class RestoreCommand implements Runnable {
             paramLabel = "PLACE",
             arity = "0..1",
             description =
-                    "A backup's file, or the directory or s3://BUCKET/PREFIX that has it: then the"
-                            + " newest.")
+                    "Backup file, or a directory or s3://BUCKET/PREFIX to take the newest backup"
+                            + " from.")
     String from = "";
 
     @Option(
             names = "--from-dir",
             paramLabel = "DIR",
             description =
-                    "Instead: a copy of the data directory of the cluster's only master, made while"
-                            + " that was stopped.")
+                    "Restore from a copy of a stopped single master's data directory instead.")
     @Nullable Path copy;
 
-    @Option(names = "--service", description = "Run in the background, also after logout.")
+    @Option(names = "--service", description = "Run as a background service.")
     boolean service;
 
     private final Clock clock = Clock.system();

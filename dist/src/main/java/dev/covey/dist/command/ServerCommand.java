@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "server",
         description = {
-            "Runs the node that the data directory holds.",
-            "On a machine that belongs to no cluster it serves a page, on the console's port, that"
-                    + " takes a join string: it prints where, and the code that the page asks for."
+            "Runs the node in the data directory.",
+            "If the machine is not in a cluster, it serves a join page on the console's port and"
+                    + " prints the page's URL and access code."
         })
 final class ServerCommand implements Runnable {
 
@@ -31,7 +31,7 @@ final class ServerCommand implements Runnable {
 
     @Option(
             names = "--no-page",
-            description = "End with 4 where there is no node, instead of serving a page.")
+            description = "Exit with 4 if there is no node, instead of serving the join page.")
     boolean noPage;
 
     @Override

@@ -15,19 +15,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Removes Covey from this machine. */
-@Command(
-        name = "uninstall",
-        description = "Stops the node and removes it from this machine, with its data.")
+@Command(name = "uninstall", description = "Removes the node and its data from this machine.")
 final class UninstallCommand implements Runnable {
 
     @Mixin Connection connection = new Connection();
 
-    @Option(names = "--keep-data", description = "Leave the data directory.")
+    @Option(names = "--keep-data", description = "Keep the data directory.")
     boolean keepData;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do it without asking.")
+            description = "Skip the confirmation.")
     boolean yes;
 
     @Override

@@ -17,9 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The main job on one machine. */
-@Command(
-        name = "up",
-        description = "Makes a cluster on this machine if there is none, and runs it.")
+@Command(name = "up", description = "Creates a one-server cluster if needed and runs it.")
 final class UpCommand implements Runnable {
 
     @Mixin Connection connection = new Connection();
@@ -31,13 +29,16 @@ final class UpCommand implements Runnable {
     @Option(
             names = "--masquerade",
             paramLabel = "HOST[:PORT]",
-            description = "The TLS 1.3 site whose face the first inbound wears.")
+            description = "TLS 1.3 site that the first inbound masquerades as.")
     @Nullable String masquerade;
 
-    @Option(names = "--inbound-port", paramLabel = "P", description = "Default: 443 if it is free.")
+    @Option(
+            names = "--inbound-port",
+            paramLabel = "P",
+            description = "Port of the first inbound. Defaults to 443 if it is free.")
     @Nullable Integer inboundPort;
 
-    @Option(names = "--service", description = "Run in the background, also after logout.")
+    @Option(names = "--service", description = "Run as a background service.")
     boolean service;
 
     @Override
@@ -57,7 +58,7 @@ final class UpCommand implements Runnable {
         } else if (directory.holder().isPresent()) {
             Nodes.awaitReady(directory);
             afterStart(directory, output);
-            String what = changed ? "start it anew to heed the options" : "nothing to start";
+            String what = changed ? "restart it to apply the options" : "nothing to start";
             output.note(
                     "It runs already, as process %s: %s."
                             .formatted(directory.holder().orElse("?"), what));
@@ -66,7 +67,7 @@ final class UpCommand implements Runnable {
                     directory,
                     () -> {
                         afterStart(directory, output);
-                        output.note("Running; Ctrl-C ends it.");
+                        output.note("Running. Press Ctrl-C to stop.");
                     });
         }
     }
@@ -75,7 +76,7 @@ final class UpCommand implements Runnable {
         FirstSteps.check(site(), inboundPort);
         NodePlan plan = options.plan();
         String cluster = name == null ? "covey" : name;
-        output.note("Making cluster '%s' in %s.".formatted(cluster, directory.root()));
+        output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);
         CreateCommand.found(directory, cluster, plan, false);
         SecretFile.write(directory.firstSteps(), "to do\n");

@@ -42,7 +42,7 @@ public record ImageContents(KnownMasters masters, Blobs blobs) {
         throw new IOException(
                 why.isEmpty()
                         ? "no master has it"
-                        : "no master gives it: " + String.join("; ", why));
+                        : "no master serves it: " + String.join("; ", why));
     }
 
     /** False if that master does not have it. */

@@ -101,7 +101,7 @@ public final class KnownMasters {
         return new ProblemException(
                 new Problem.Failed(
                         "masters_missing",
-                        "Expected %s, but it is not there. Join this machine anew."
+                        "Expected %s, but it is not there. Join this machine again."
                                 .formatted(file)));
     }
 
@@ -118,7 +118,7 @@ public final class KnownMasters {
                                                                 .formatted(directory.pki())
                                                         + " they are not there. Restore the"
                                                         + " directory, or join this machine"
-                                                        + " anew.")));
+                                                        + " again.")));
     }
 
     /** Sends a request without a body to one master, under this node's certificate. */

@@ -47,7 +47,7 @@ public final class Leaving {
         }
         throw new ProblemException(
                 new Problem.Unavailable(
-                        "Expected the active master to let this node go, but none can be asked: "
+                        "Expected the active master to remove this node, but none is reachable: "
                                 + String.join("; ", faults)
                                 + ". Try again, or run 'covey node remove' on a master later and"
                                 + " 'covey uninstall' here.",

@@ -51,7 +51,7 @@ public record Parted(DataDirectory directory, InstantSource clock) {
                                         + " but the others know of no recovery without this one."
                                         + " It belongs to its cluster: start it.")
                         : new Problem.Unavailable(
-                                "Expected a master that tells what it went on with, but: %s. Open the way to the one on which 'covey quorum recover' was done."
+                                "Expected a master to report the state after the recovery, but: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
                                         .formatted(why),
                                 Duration.ofSeconds(5)));
     }

@@ -389,6 +389,6 @@ public final class DataDirectory {
         }
         return e instanceof java.nio.file.AccessDeniedException
                 ? "Run as root or choose a --data-dir of your own."
-                : "Mend it or choose another --data-dir.";
+                : "Fix it or choose another --data-dir.";
     }
 }

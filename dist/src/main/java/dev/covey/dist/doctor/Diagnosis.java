@@ -141,8 +141,7 @@ final class Diagnosis {
         status.put(
                 "why",
                 absent
-                        ? "Nothing can be changed without quorum. Running workers go on serving"
-                                + " users."
+                        ? "Nothing can be changed without quorum. Workers keep serving users."
                         : "No master with quorum answers this machine.");
         status.putArray("warnings");
     }

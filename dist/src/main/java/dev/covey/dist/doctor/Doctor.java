@@ -92,7 +92,7 @@ public final class Doctor {
                                                                 parting.incarnation(),
                                                                 parting.at().truncatedTo(SECONDS)),
                                                 "'covey quorum diverged' lists what only it has;"
-                                                    + " then 'covey leave --yes' and join anew."));
+                                                    + " then 'covey leave --yes' and join again."));
     }
 
     private static List<Finding> cluster(JsonNode status) {
@@ -142,7 +142,7 @@ public final class Doctor {
 
     private static Finding clock(long seconds, String master) {
         String found = "%d s from that of master '%s'".formatted(seconds, master);
-        String remedy = "Let the machines keep time, such as with chrony or systemd-timesyncd.";
+        String remedy = "Synchronize the clocks, for example with chrony or systemd-timesyncd.";
         if (seconds > 60) {
             return Finding.bad("clock", found, remedy);
         }

@@ -36,7 +36,7 @@ record NodeChecks(Observation seen) {
                     Finding.bad(
                             "database",
                             "the leader does not hear this member",
-                            "Mend the other problems first; then read the log: 'journalctl -u"
+                            "Fix the other problems first; then read the log: 'journalctl -u"
                                     + " covey'."));
         }
         seen.self().health().ifPresent(health -> findings.add(session(health)));

@@ -53,7 +53,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
                 : new QuorumVerdict(
                         State.UNKNOWN,
                         "unknown (no master answers this machine)",
-                        "Workers go on serving users. Run 'covey doctor' on a master.");
+                        "Workers keep serving users. Run 'covey doctor' on a master.");
     }
 
     /** Only the active master knows who votes now; otherwise this counts the voters that run. */
@@ -93,7 +93,8 @@ record QuorumVerdict(State state, String summary, String remedy) {
             return new QuorumVerdict(
                     State.ABSENT,
                     "NO (" + votes + ")",
-                    "Start the missing masters; the cluster then goes on by itself." + RECOVER);
+                    "Start the missing masters; the cluster then recovers automatically."
+                            + RECOVER);
         }
         return stuck(seen);
     }

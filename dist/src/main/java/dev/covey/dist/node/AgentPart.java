@@ -78,7 +78,7 @@ final class AgentPart implements AutoCloseable {
             throw new ProblemException(
                     new Problem.Failed(
                             "agent_start",
-                            "Expected to read what this worker served, but: %s. Look at its disk."
+                            "Expected to read this worker's saved state, but: %s. Check its disk."
                                     .formatted(e.getMessage())));
         }
     }
@@ -279,7 +279,7 @@ final class AgentPart implements AutoCloseable {
     private static Problem removed(String why) {
         return new Problem.Forbidden(
                 "removed",
-                "This node was removed from its cluster: %s Run 'covey uninstall' or join anew with"
+                "This node was removed from its cluster: %s Run 'covey uninstall' or join again with"
                                 .formatted(why)
                         + " 'covey join --leave-current'.");
     }

@@ -77,8 +77,8 @@ final class AnswerPort implements AutoCloseable {
         } else if (!troubled) {
             troubled = true;
             LOG.error(
-                    "Expected port 80 to be free for the test of this master's name, but it is in"
-                            + " use or this user may not open it. Stop what uses it.");
+                    "Expected port 80 to be free for the ACME challenge, but it is in use or this"
+                            + " user may not open it. Stop the program that uses it.");
         }
     }
 

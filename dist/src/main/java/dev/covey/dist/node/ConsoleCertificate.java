@@ -31,12 +31,12 @@ final class ConsoleCertificate {
         this.shown = new LiveCredentials(around.identity().server(hosts));
     }
 
-    /** What is shown, swapped when it is made anew. */
+    /** What is shown, swapped when it is made again. */
     LiveCredentials shown() {
         return shown;
     }
 
-    /** Makes it anew if its time, a name in it or its authority has ended; whether it did. */
+    /** Makes it again if its time, a name in it or its authority has ended; whether it did. */
     boolean look() {
         Set<String> now = hosts();
         boolean due =

@@ -70,7 +70,7 @@ final class EpochWatch implements Runnable {
         return ("Expected to be a member of this cluster, but a recovery on master %s"
                         + " began epoch %d at %s without this one. Nothing here was changed. 'covey"
                         + " quorum diverged' lists what only it has; then 'covey leave --yes' and"
-                        + " join anew.")
+                        + " join again.")
                 .formatted(
                         survivor,
                         parting.incarnation(),

@@ -66,8 +66,8 @@ final class Founder {
                                                         "founding",
                                                         "Expected the first password in "
                                                                 + directory.adminPassword()
-                                                                + ", but it is gone. Found the"
-                                                                + " cluster anew.")))
+                                                                + ", but it is missing. Create the"
+                                                                + " cluster again.")))
                         .strip();
         String hash = new Passwords(around.ids()::secret).hash(password);
         Genesis.of(

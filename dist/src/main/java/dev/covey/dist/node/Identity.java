@@ -68,7 +68,7 @@ final class Identity {
                         "identity_missing",
                         "Expected the node's key and certificate in %s, but they are not there."
                                         .formatted(data.pki())
-                                + " Restore the directory, or join this machine anew."));
+                                + " Restore the directory, or join this machine again."));
     }
 
     /** The node's identity as it is now. */
@@ -94,7 +94,7 @@ final class Identity {
                                 new Problem.Failed(
                                         "master_keys_missing",
                                         "Expected the keys of a master in this data directory, but"
-                                                + " they are not there. Join this machine anew as"
+                                                + " they are not there. Join this machine again as"
                                                 + " a master.")));
     }
 

@@ -71,7 +71,7 @@ final class Images implements ImageSupply {
         }
         String failure = failures.remove(digest);
         if (failure != null) {
-            throw new EngineException("Its image does not come: " + failure + ".");
+            throw new EngineException("Cannot download its image: " + failure + ".");
         }
         if (fetching.add(digest)) {
             tasks.execute(() -> fetch(digest, bytes));
@@ -111,7 +111,7 @@ final class Images implements ImageSupply {
         try {
             blobs.keepOnly(all);
         } catch (IOException e) {
-            LOG.warn("images that nobody needs stay on the disk: {}", e.getMessage());
+            LOG.warn("cannot delete unused images: {}", e.getMessage());
         }
     }
 

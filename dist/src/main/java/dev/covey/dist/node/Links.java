@@ -133,7 +133,7 @@ final class Links implements Dialer, AutoCloseable {
         return dialer.dial(master, to(master, Door.AGENTS, address), listener);
     }
 
-    /** For each connection anew; whoever answers must be the node that was dialled. */
+    /** For each connection again; whoever answers must be the node that was dialled. */
     private SSLContext tls() {
         return Tls.context(
                 new LiveKeys(around.identity().member()),

@@ -79,7 +79,7 @@ final class NodeProcess implements RunningNode {
                 whenReady.run();
             } else if (!told && around.clock().since(asked).compareTo(PATIENCE) > 0) {
                 asked = around.clock().nanos();
-                LOG.warn("not ready yet, and goes on trying: {}", missing());
+                LOG.warn("not ready yet, still trying: {}", missing());
             }
             Tasks.pause(LOOK_AGAIN);
         }

@@ -109,16 +109,16 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                                 .formatted(plan.node().name())
                         + " majority acknowledged.");
         lines.add(
-                "  - Epoch %d begins; revisions leap, so API clients list anew."
+                "  - Epoch %d begins. Revisions jump, so API clients must list again."
                         .formatted(plan.next()));
         lines.add(
-                ("  - Left outside for ever: %s. If one comes back, it is refused, keeps its data"
-                                + " and lists what only it has; then it leaves and joins anew.")
+                ("  - Excluded permanently: %s. If one returns, it is refused but keeps its data"
+                     + " and can list its unreplicated changes; it must leave and join again.")
                         .formatted(plan.others().isEmpty() ? "nobody" : plan.names()));
         lines.add("  - " + plan.possibleLoss());
-        lines.add("  - All join strings and console sessions become void: make and log in anew.");
-        lines.add("  - Workers and their users go on, and are taken over without a restart.");
-        lines.add("  - What was there is kept beside the new database.");
+        lines.add("  - All join strings and console sessions become invalid.");
+        lines.add("  - Workers keep serving users and reconnect without a restart.");
+        lines.add("  - The old database is kept beside the new one.");
         return lines;
     }
 }

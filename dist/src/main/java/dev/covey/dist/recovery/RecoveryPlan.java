@@ -61,7 +61,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                         ("Expected nobody to have gone on without '%s', but master"
                                              + " '%s' is in epoch %d already%s. 'covey quorum"
                                              + " diverged' lists what only this one has; then"
-                                             + " 'covey leave --yes' here and join anew.")
+                                             + " 'covey leave --yes' here and join again.")
                                                 .formatted(
                                                         node.name(),
                                                         other.candidate().name(),

@@ -52,14 +52,14 @@ final class Attempt {
             throw new ProblemException(
                     new Problem.Conflict(
                             "join_running",
-                            "Expected no other attempt to join, but one goes on. Wait for its"
-                                    + " end."));
+                            "Expected no other attempt to join, but one is in progress. Wait for it"
+                                    + " to finish."));
         }
         notes.clear();
         faults = List.of();
         consoles = string.masters().stream().map(master -> "https://" + master + "/").toList();
         stage = Stage.RUNNING;
-        note("Making every check, here and in the cluster.");
+        note("Running checks on this machine and in the cluster.");
         tasks.execute(() -> run(string));
     }
 
@@ -72,7 +72,7 @@ final class Attempt {
             end(Stage.FAILED, e.problem().message().lines().toList());
         } catch (RuntimeException e) {
             LOG.error("an attempt to join ended", e);
-            end(Stage.FAILED, List.of("Covey made a mistake; its log says more."));
+            end(Stage.FAILED, List.of("Internal error; see Covey's log."));
         }
     }
 

@@ -58,7 +58,7 @@ final class CloudTest {
             assertThat(covey.tried("cloud delete north --yes")).contains("still being removed");
             until(
                     "nothing is left",
-                    () -> covey.tried("cloud delete north --yes").contains("is forgotten"));
+                    () -> covey.tried("cloud delete north --yes").contains("is removed"));
         }
     }
 
@@ -83,7 +83,7 @@ final class CloudTest {
             until("it is forgotten", () -> !covey.run("node list -o json").contains("crowd-1"));
             until(
                     "nothing is left",
-                    () -> covey.tried("cloud delete north --yes").contains("is forgotten"));
+                    () -> covey.tried("cloud delete north --yes").contains("is removed"));
         }
     }
 

@@ -200,7 +200,7 @@ final class DocumentedCommandsTest {
             Running running = host.start("background", "bash -c 'cd ~/covey && " + command + "'");
             Awaitility.await(fence.place())
                     .atMost(READY)
-                    .until(() -> !running.alive() || running.output().contains("Ctrl-C ends it"));
+                    .until(() -> !running.alive() || running.output().contains("Ctrl-C to stop"));
             assertThat(running.alive()).as(() -> fence.place() + "\n" + running.output()).isTrue();
         }
 

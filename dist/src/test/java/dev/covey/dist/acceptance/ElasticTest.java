@@ -73,7 +73,7 @@ final class ElasticTest {
                                             + " --health-path /version --drain 10 --network back"
                                             + " --keypair ops --bastion --bastion-image jump"
                                             + " -- httpd -f -p 80 -h /www"))
-                    .contains("2 instances answer");
+                    .contains("2 instances are healthy");
             assertThat(asked(one, "version")).isEqualTo("first");
             assertThat(asked(two, "version")).isEqualTo("first");
 
@@ -85,7 +85,7 @@ final class ElasticTest {
             assertThat(web().path("decisions").path(0).path("why").asString(""))
                     .contains("busy, more than 70 %");
             assertThat(machines.covey(master, "cluster rollout web --image second"))
-                    .contains("instances answer");
+                    .contains("instances are healthy");
             assertThat(asked(one, "version")).isEqualTo("second");
             one.run("podman kill $(podman ps -q | head -n 1)");
             until(

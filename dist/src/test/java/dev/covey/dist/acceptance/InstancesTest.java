@@ -165,7 +165,7 @@ final class InstancesTest {
         private void itWasStopped() {
             until(
                     "who wrote too much is stopped",
-                    () -> machines.covey(master, "events").contains("its flavor gives it 10 MB"));
+                    () -> machines.covey(master, "events").contains("its flavor allows 10 MB"));
             machines.covey(master, "instance delete greedy --yes");
         }
 
@@ -199,7 +199,7 @@ final class InstancesTest {
                     .isEqualTo("kept\n");
             machines.covey(master, "instance delete from-a --yes");
             machines.covey(master, "image delete web-2 --yes");
-            assertThat(machines.covey(master, "instance restart a")).contains("anew");
+            assertThat(machines.covey(master, "instance restart a")).contains("again");
             until(
                     "it has begun twice",
                     () -> machines.covey(master, "instance logs a").equals("one\ntwo\none\ntwo\n"));

@@ -162,6 +162,6 @@ final class JoiningTest {
         assertThat(machines.covey(one, "node approve two")).contains(key(join.output()));
         Machines.ready(two, join);
         Cluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
-        assertThat(machines.covey(one, "join-info --pending")).contains("Nobody waits");
+        assertThat(machines.covey(one, "join-info --pending")).contains("no pending join");
     }
 }

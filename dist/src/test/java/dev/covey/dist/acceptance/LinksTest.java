@@ -99,7 +99,10 @@ final class LinksTest {
         }
 
         private long sessions() {
-            return work.output().lines().filter(line -> line.contains("takes this node")).count();
+            return work.output()
+                    .lines()
+                    .filter(line -> line.contains("connected to master"))
+                    .count();
         }
 
         void allLinksAnswer() {

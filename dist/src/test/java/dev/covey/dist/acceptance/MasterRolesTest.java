@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Workers become masters and masters workers while they run: with k3s and kubeadm that is a new
- * installation, with Proxmox VE every node votes for ever.
+ * installation, with Proxmox VE every node votes forever.
  */
 @Tag("acceptance")
 @Tag("long")

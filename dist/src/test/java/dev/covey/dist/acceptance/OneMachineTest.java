@@ -233,7 +233,7 @@ final class OneMachineTest {
         host.run(SOON, covey + "route update default --algorithm roundRobin");
         // Root needs no login by loopback only: by name it is reached, and asked who it is.
         assertThat(host.tried(SOON, covey + "status --server https://panel.test:8443"))
-                .contains("Expected a token or a session");
+                .contains("Expected a valid token or session");
         String string = host.run(SOON, covey + "join-info").strip();
         String line = string.substring(string.lastIndexOf('\n') + 1);
         assertThat(

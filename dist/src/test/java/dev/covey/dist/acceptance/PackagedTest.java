@@ -77,7 +77,7 @@ final class PackagedTest {
         Running up = host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
         Awaitility.await(covey + "up")
                 .atMost(SOON)
-                .until(() -> !up.alive() || up.output().contains("Ctrl-C ends it"));
+                .until(() -> !up.alive() || up.output().contains("Ctrl-C to stop"));
         assertThat(host.tried(SOON, NOTHING_SET + covey + "status" + here))
                 .as(up::output)
                 .contains("1 masters, 1 workers", "1 inbounds");

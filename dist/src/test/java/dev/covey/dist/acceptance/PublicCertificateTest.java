@@ -62,7 +62,7 @@ final class PublicCertificateTest {
             start(pebble);
             Machines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
-                    .contains("Expected a master that has a name as its public address");
+                    .contains("Expected a master with a DNS name as its public address");
             machines.covey(one, "node update one --public-address one.example.org");
             join();
             assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Expected --agree");

@@ -203,7 +203,7 @@ final class QuorumRecoveryTest {
             for (Host host : List.of(one, two)) {
                 assertThat(machines.covey(host, "leave --yes")).contains("has left");
                 assertThat(host.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
-                joined(host, "anew", machines.value(three, "join-info --role master"));
+                joined(host, "again", machines.value(three, "join-info --role master"));
             }
             until("three vote again", () -> masters(three).at("/quorum/reached").asInt() == 3);
             assertThat(third.alive()).isTrue();

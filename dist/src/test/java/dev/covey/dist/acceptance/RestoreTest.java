@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The only master is lost for ever; another machine, at another address, takes its place. */
+/** The only master is lost forever; another machine, at another address, takes its place. */
 @Tag("acceptance")
 final class RestoreTest {
 
@@ -53,7 +53,7 @@ final class RestoreTest {
         two.run("echo '" + oldKeys + "' > /root/old.pem");
         String wrong =
                 "COVEY_BACKUP_PASSPHRASE=another " + machines.command("backup restore /root/saved");
-        assertThat(two.tried(BOUND, wrong)).contains("this is another");
+        assertThat(two.tried(BOUND, wrong)).contains("it does not match");
         assertThat(two.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
         two.run("printf 'an iron, often' > /root/passphrase");
         Running restored =

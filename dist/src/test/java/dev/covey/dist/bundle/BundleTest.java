@@ -128,7 +128,7 @@ final class BundleTest {
         assertThat(bundle.installScript("https://a.test/package")).contains(put.sha256());
         Files.writeString(home.resolve("lib/covey.jar"), "a new version");
         assertThat(new Bundle(home, folder).tarball().file()).isNotEqualTo(own.file());
-        assertThat(put.file()).as("stays when the own one is packed anew").exists();
+        assertThat(put.file()).as("stays when the own one is packed again").exists();
     }
 
     @Test

@@ -30,9 +30,9 @@ import org.shredzone.acme4j.toolbox.JoseUtils;
  */
 public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
 
-    private static final String LOOK = "See where the name leads";
-    private static final String PROVE = "Show that it is yours";
-    private static final String TAKE = "Take the certificate";
+    private static final String LOOK = "Check DNS";
+    private static final String PROVE = "Validate the domain";
+    private static final String TAKE = "Store the certificate";
 
     @Override
     public String type() {
@@ -80,7 +80,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
                 new AcmeClient.Question(name, token, token + "." + account.thumbprint());
         if (!new OwnCheck(clock).passes(question)) {
             throw failed(
-                    "Expected http://%s/ to lead to this cluster's load balancers, but it does not. Look at its DNS records and at port 80."
+                    "Expected http://%s/ to reach this cluster's load balancers, but it does not. Check its DNS records and port 80."
                             .formatted(name));
         }
     }

@@ -20,11 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Orders the masters' public certificate. An order that is left half-way is begun anew. */
+/** Orders the masters' public certificate. An order that is left half-way is begun again. */
 public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
 
-    private static final String ASK = "Ask for a certificate";
-    private static final String PROVE = "Show that the names are the cluster's";
+    private static final String ASK = "Request a certificate";
+    private static final String PROVE = "Validate the names";
     private static final String TAKE = "Take it";
 
     @Override
@@ -122,7 +122,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
         return new ProblemException(
                 new Problem.Conflict(
                         "no_acme",
-                        "Expected to know where a public certificate comes from, but nobody has"
-                                + " said. Run 'covey cert acme --agree'."));
+                        "Expected an ACME server to be configured, but none is. Run 'covey cert"
+                                + " acme --agree'."));
     }
 }

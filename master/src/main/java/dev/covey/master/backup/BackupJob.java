@@ -34,7 +34,7 @@ public final class BackupJob implements Job {
 
     private static final String WRITE = "Write the backup";
     private static final String STORE = "Store it";
-    private static final String TIDY = "Delete old ones";
+    private static final String TIDY = "Delete old backups";
 
     private final Ports ports;
 
@@ -153,8 +153,8 @@ public final class BackupJob implements Job {
         return new ProblemException(
                 new Problem.Conflict(
                         "no_backup_place",
-                        "Expected to know where backups go, but nobody has said. Run 'covey backup"
-                                + " schedule --to ...'."));
+                        "Expected a backup destination, but none is set. Run 'covey backup schedule"
+                                + " --to ...'."));
     }
 
     private static ProblemException failed(String to, IOException e) {

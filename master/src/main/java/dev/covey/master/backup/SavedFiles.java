@@ -51,7 +51,8 @@ public record SavedFiles(Places places, Seals seals) {
                     List.of(), "Expected to read %s, but: %s.".formatted(to, BackupJob.reason(e)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(new Problem.Failed("interrupted", "This master ends."));
+            throw new ProblemException(
+                    new Problem.Failed("interrupted", "This master is shutting down."));
         }
     }
 

@@ -1,6 +1,6 @@
 /**
  * Saving the cluster: one encrypted file with everything, from which {@code covey backup restore}
- * makes the cluster anew on an empty machine. Restoring is not here: no master runs then.
+ * makes the cluster again on an empty machine. Restoring is not here: no master runs then.
  */
 @NullMarked
 package dev.covey.master.backup;

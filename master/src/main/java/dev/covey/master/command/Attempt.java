@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** One command on its way: judged anew while what it read changes, within a bound. */
+/** One command on its way: judged again while what it read changes, within a bound. */
 final class Attempt {
 
     private static final int MOST = 64;
@@ -82,7 +82,7 @@ final class Attempt {
     private CompletionStage<Done> again() {
         judged++;
         if (judged >= MOST) {
-            throw unavailable("others changed the same things again and again");
+            throw unavailable("concurrent changes kept conflicting");
         }
         return begin();
     }
@@ -116,7 +116,7 @@ final class Attempt {
     private static RuntimeException refused(StoreRefusal refusal) {
         return switch (refusal) {
             case StoreRefusal.Conflict _, StoreRefusal.StaleEpoch _ ->
-                    unavailable("what it read changed meanwhile");
+                    unavailable("a concurrent change conflicted");
             case StoreRefusal.TooLarge _, StoreRefusal.TooMany _ ->
                     new ProblemException(
                             new Problem.LimitReached("too_many_changes", refusal.message()));

@@ -43,7 +43,7 @@ public final class Expect {
                                             operation.id(),
                                             "Expected to change the topology, but operation '"
                                                     + operation.name()
-                                                    + "' holds it. Wait until it has ended, or"
+                                                    + "' has locked it. Wait for it to finish, or"
                                                     + " cancel it."));
                         });
     }

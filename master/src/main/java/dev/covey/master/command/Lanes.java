@@ -51,9 +51,9 @@ final class Lanes {
         if (lane.waiting >= MOST_WAITING) {
             throw new ProblemException(
                     new Problem.Unavailable(
-                            "Expected room for one more change of this sort, but "
+                            "Expected to queue this change, but "
                                     + MOST_WAITING
-                                    + " wait already. Try again.",
+                                    + " are already waiting. Try again.",
                             Duration.ofSeconds(1)));
         }
         lane.waiting++;

@@ -112,7 +112,7 @@ final class Catalog {
     }
 
     /**
-     * Reads a user anew.
+     * Reads a user again.
      *
      * @return what was known before and what is known now; either may be absent
      */
@@ -202,7 +202,7 @@ final class Catalog {
                 : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
     }
 
-    /** Reads something anew; an instance may be on another node then. */
+    /** Reads something again; an instance may be on another node then. */
     void thing(Resources resources, Key key) {
         replace(key, placing.of(resources, key).orElse(null));
     }

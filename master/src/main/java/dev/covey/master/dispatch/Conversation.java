@@ -98,11 +98,11 @@ final class Conversation {
             case RENEWAL -> renewals.asked(session, message.getRenewal());
             case HELD -> renewals.held(session, message.getHeld());
             case PROBES -> probes.reported(session, message.getProbes());
-            case MESSAGE_NOT_SET -> LOG.debug("node {} says something new", session.node());
+            case MESSAGE_NOT_SET -> LOG.debug("node {} sent an unknown message", session.node());
         }
     }
 
-    /** Nobody is let in, and nobody sent away for ever, by one who may no longer lead. */
+    /** Nobody is let in, and nobody sent away forever, by one who may no longer lead. */
     private void register(Session session, Register register) {
         room.confirmations()
                 .then(

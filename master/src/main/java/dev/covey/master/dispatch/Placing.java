@@ -183,7 +183,10 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
         try {
             return item(instance, resources);
         } catch (ProblemException e) {
-            LOG.error("{} cannot be told whole: {}", instance.key(), e.problem().message());
+            LOG.error(
+                    "cannot build the full assignment for {}: {}",
+                    instance.key(),
+                    e.problem().message());
             InstanceItem.Builder item =
                     InstanceItem.newBuilder()
                             .setId(instance.id())

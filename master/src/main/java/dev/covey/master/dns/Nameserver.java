@@ -141,7 +141,7 @@ final class Nameserver {
             }
             return answer;
         } catch (UnknownHostException e) {
-            throw failed("nobody knows the server's name");
+            throw failed("the server's name does not resolve");
         } catch (IOException | IllegalArgumentException e) {
             throw failed(
                     e instanceof IOException ? "it does not answer" : "the key is not in base64");
@@ -163,7 +163,7 @@ final class Nameserver {
         }
         return switch (answer.getRcode()) {
             case Rcode.REFUSED -> "the key may not change that name there (REFUSED)";
-            case Rcode.NXRRSET, Rcode.YXRRSET -> "another master has told it something newer";
+            case Rcode.NXRRSET, Rcode.YXRRSET -> "another master has sent a newer update";
             default -> "it says " + Rcode.string(answer.getRcode());
         };
     }

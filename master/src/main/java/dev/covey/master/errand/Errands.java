@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 /** Has nodes do errands, on the active master. Safe from any thread; blocks. */
 public final class Errands implements Answers {
 
-    /** Longer than an instance may take to stop before it is started anew. */
+    /** Longer than an instance may take to stop before it is started again. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
 
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
@@ -70,7 +70,7 @@ public final class Errands implements Answers {
      */
     public Begun ask(String node, Errand.Builder errand) {
         if (waiting.size() >= MOST) {
-            throw unavailable("Too many people are asking. Try again in a moment.");
+            throw unavailable("Too many concurrent requests. Try again in a moment.");
         }
         String id = HexFormat.of().formatHex(ids.secret(SECRET_BYTES));
         Waiting one = new Waiting(node, new CompletableFuture<>());
@@ -90,7 +90,7 @@ public final class Errands implements Answers {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw unavailable("This master ends.");
+            throw unavailable("This master is shutting down.");
         } finally {
             waiting.remove(id);
         }

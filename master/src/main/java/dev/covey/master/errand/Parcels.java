@@ -25,7 +25,7 @@ import java.util.OptionalLong;
 public record Parcels(Errands errands, Steps steps, Blobs images) {
 
     /** What people see of it. */
-    static final String STAGE = "Bring it to the masters";
+    static final String STAGE = "Upload it to the masters";
 
     private static final Duration LOOK = Duration.ofSeconds(5);
     private static final int PIECES_BETWEEN_LOOKS = 256;

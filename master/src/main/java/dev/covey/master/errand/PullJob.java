@@ -23,11 +23,11 @@ import java.util.Set;
 
 /**
  * Gets an image from a registry, by one worker for all: so the others need not reach the registry,
- * and all run the same, whatever becomes of it there. One that is left half-way is begun anew.
+ * and all run the same, whatever becomes of it there. One that is left half-way is begun again.
  */
 public record PullJob(Parcels parcels, Vault passwords) implements Job {
 
-    private static final String PULL = "Get it from its registry";
+    private static final String PULL = "Pull it from the registry";
 
     @Override
     public String type() {

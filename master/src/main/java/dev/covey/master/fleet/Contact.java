@@ -35,8 +35,7 @@ public record Contact(List<Endpoint> addresses, String caDigest, String token) {
         return new ProblemException(
                 new Problem.Conflict(
                         "cluster_archived",
-                        "Expected a linked cluster, but '%s' is archived: only its card is left."
-                                        .formatted(name)
+                        "Expected a linked cluster, but '%s' is archived.".formatted(name)
                                 + " Link it again with 'covey cluster link'."));
     }
 

@@ -65,8 +65,8 @@ public record Sight(String cluster, String name, ClusterStatus status, Counts co
                                 new ProblemException(
                                         new Problem.Failed(
                                                 "not_a_cluster",
-                                                "Expected a cluster that says how it is, but it"
-                                                        + " says something else.")));
+                                                "Expected a cluster status, but the response is"
+                                                        + " malformed.")));
     }
 
     private static long count(JsonNode counts, String name) {

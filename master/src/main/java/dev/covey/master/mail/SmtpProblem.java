@@ -35,7 +35,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                 settings,
                 "to take a message within %d s".formatted(bound.toSeconds()),
                 "it has not answered",
-                "Look whether port and security are right.");
+                "Check the port and the security setting.");
     }
 
     /** Nothing was sent. */
@@ -46,7 +46,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                     settings,
                     "to let '%s' log in".formatted(settings.user()),
                     "it says: " + quoted(failure.getMessage()),
-                    "Give user and password anew.");
+                    "Check the user name and password.");
         }
         Optional<Throwable> tls = first(causes, SSLException.class);
         if (tls.isPresent()) {
@@ -62,7 +62,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                     settings,
                     "to be reached",
                     quoted(String.valueOf(connection.get())),
-                    "Look whether name and port are right, and open from here.");
+                    "Check the name and port, and that the masters can reach them.");
         }
         return failed(settings, "to take a message", "it says: " + words(causes), "");
     }

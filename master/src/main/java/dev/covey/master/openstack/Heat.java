@@ -62,7 +62,7 @@ record Heat(Cloud cloud) {
         /** One that Heat has not come to yet. */
         static final Part MISSING = new Part("", "", "", "", "");
 
-        /** Whether it was made, and not to be made anew: Heat deletes what failed first. */
+        /** Whether it was made, and not to be made again: Heat deletes what failed first. */
         boolean exists() {
             return status.equals("CREATE_COMPLETE") || status.matches("(UPDATE|CHECK)_.*");
         }
@@ -147,7 +147,7 @@ record Heat(Cloud cloud) {
         return cloud.ask(Component.HEAT, "PUT", stack.path(), Optional.of(goal.body()));
     }
 
-    /** Has the next {@link #replace} make a part anew, with what hangs on it. */
+    /** Has the next {@link #replace} make a part again, with what hangs on it. */
     Reply condemn(Stack stack, String part) {
         ObjectNode body = Json.object().put("mark_unhealthy", true);
         body.put("resource_status_reason", "It was deleted by hand.");

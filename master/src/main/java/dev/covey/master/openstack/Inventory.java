@@ -35,7 +35,7 @@ record Inventory(Cloud cloud) {
 
     /**
      * The ids of one subnet of each network: always the same ones, or what is in them would be made
-     * anew.
+     * again.
      *
      * @param networks ids or names
      */

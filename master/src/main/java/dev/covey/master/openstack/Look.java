@@ -68,7 +68,8 @@ record Look(Cloud cloud, StackOrder order) {
                 servers.values().stream()
                         .filter(server -> server.state() == Server.State.RUNNING)
                         .count();
-        return "Heat works on it: %d of %d servers are there.".formatted(there, servers.size());
+        return "Heat is updating the stack: %d of %d servers exist."
+                .formatted(there, servers.size());
     }
 
     private static String failure(Stack stack, Map<String, Part> parts) {

@@ -58,7 +58,7 @@ public record StackOrder(
     }
 
     /**
-     * A server. Any change but that of {@code name} and {@code leaving} makes it anew.
+     * A server. Any change but that of {@code name} and {@code leaving} makes it again.
      *
      * @param id of its instance: lower-case letters, digits and {@code -}
      * @param image id or name, as the next three

@@ -61,7 +61,7 @@ public final class Stacks {
             if (!isForeign) {
                 end(heat, found.get(), order.owner(), confirm);
             }
-            return coming("An earlier stack of this name has to end first.");
+            return coming("Waiting for an earlier stack of this name to be deleted.");
         }
         Template template = Template.of(order);
         Optional<Stack> given = found.filter(stack -> stack.holds(template));
@@ -84,7 +84,7 @@ public final class Stacks {
         return paused(order, template, seen(cloud, found, order, State.COMING));
     }
 
-    /** Whether Heat was told of something that is to be made anew. */
+    /** Whether Heat was told of something that is to be made again. */
     private static boolean condemned(Cloud cloud, Stack stack, Runnable confirm) {
         List<String> lost = new Losses(cloud, stack).parts();
         if (lost.isEmpty()) {
@@ -103,7 +103,7 @@ public final class Stacks {
     private static ObservedStack seen(
             Cloud cloud, Optional<Stack> stack, StackOrder order, State state) {
         return stack.map(found -> new Look(cloud, order).at(found, state))
-                .orElseGet(() -> coming("Heat begins with it."));
+                .orElseGet(() -> coming("Heat has started on the stack."));
     }
 
     private static ObservedStack coming(String why) {

@@ -41,7 +41,7 @@ record Facts(
         String[] lines =
                 root.must("look at the server", QUESTIONS, "", Duration.ofSeconds(30)).split("\n");
         if (lines.length < 7) {
-            throw refused(List.of("Expected a Linux server, but its answers make no sense."));
+            throw refused(List.of("Expected a Linux server, but its responses cannot be parsed."));
         }
         Facts facts =
                 new Facts(

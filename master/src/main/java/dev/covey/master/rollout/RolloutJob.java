@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  */
 public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
 
-    private static final String WAIT = "The instances answer";
+    private static final String WAIT = "Wait for healthy instances";
     private static final Duration LOOK = Duration.ofMillis(500);
 
     /** How long nothing may change before it is a failure. */
@@ -80,7 +80,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
                 context.log(says);
                 said = says;
             }
-            // How many answer comes first; what ails the others changes for ever.
+            // How many answer comes first; what ails the others changes forever.
             if (reached.add(says.split("\\. ", 2)[0])) {
                 since = clock.nanos();
             }
@@ -98,15 +98,16 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
                             .orElse("The new instances did not answer."));
         }
         if (spec.version() != version) {
-            return Optional.of("Something else was asked for meanwhile.");
+            return Optional.of("A newer change superseded this update.");
         }
         if (state.proven().filter(p -> p.number() == version).isPresent()) {
-            return Optional.of("%d instances answer".formatted(state.answering()));
+            return Optional.of("%d instances are healthy".formatted(state.answering()));
         }
         boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
         return lazy && state.proven().isPresent()
                 ? Optional.of(
-                        "Instances that are made from now on are new. " + state.status().why())
+                        "Only instances created from now on use the new settings. "
+                                + state.status().why())
                 : Optional.empty();
     }
 

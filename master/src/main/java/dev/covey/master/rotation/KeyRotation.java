@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  */
 public final class KeyRotation implements Job {
 
-    private static final String ASK = "The nodes are asked for new keys";
-    private static final String TAKE = "They show certificates of them";
+    private static final String ASK = "Request new keys";
+    private static final String TAKE = "Wait for the new certificates";
 
     private final Ports ports;
 

@@ -2,10 +2,10 @@ package dev.covey.master.rotation;
 
 /** What the change of an authority goes through, in order. */
 enum Stage {
-    MAKE("A new authority is made"),
-    BELIEVE("Every node believes it beside the old one"),
-    ISSUE("Every node gets a certificate from it"),
-    FORGET("The old one is believed no longer");
+    MAKE("Create a new CA"),
+    BELIEVE("Trust both CAs on every node"),
+    ISSUE("Reissue every node's certificate"),
+    FORGET("Remove the old CA");
 
     private final String title;
 

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param leaving instances that get no new connections, by id, since when
  * @param seen how each instance was at the last look, by id
  * @param status for people
- * @param answering how many instances answer
+ * @param answering how many instances are healthy
  * @param refusal why the version {@code refused} was rolled back
  * @param spread the state of rebalancing
  */
@@ -92,7 +92,7 @@ public record ElasticState(
                 Map.of(),
                 Map.of(),
                 new ClusterStatus(
-                        ClusterStatus.State.PROVISIONING, "It has just been made.", List.of()),
+                        ClusterStatus.State.PROVISIONING, "It was just created.", List.of()),
                 0,
                 Optional.empty(),
                 SpreadState.NONE);

@@ -9,7 +9,7 @@ import java.util.Optional;
  * What a DNS server was told of the cluster's name, in the row {@code e/dns-name}, or of that of an
  * elastic one, in {@code e/dns-name/ID}. It is written before the server is told, and after.
  *
- * @param name that was told of, and the server; another one begins anew
+ * @param name that was told of, and the server; another one begins again
  * @param addresses that it leads to; none once it is to be forgotten
  * @param epoch in which it was last written
  * @param number of the update; rises with each, also with one that failed

@@ -59,13 +59,14 @@ public record Autoscaler(Scale scale) {
         int within = scale.within(size);
         if (within != size) {
             return new Decision(
-                    within, "It is to be from %d to %d.".formatted(scale.least(), scale.most()));
+                    within,
+                    "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
         }
         List<Load> lately = lately(history);
         double heard = lately.stream().mapToInt(Load::heard).sum();
         double silent = lately.stream().mapToInt(Load::silent).sum();
         if (lately.isEmpty() || heard < silent) {
-            return new Decision(size, "Too little is known of its load yet.");
+            return new Decision(size, "There are not enough load metrics yet.");
         }
         double share = lately.stream().mapToDouble(Load::work).sum() / heard;
         return share > scale.growAbove()
@@ -98,8 +99,8 @@ public record Autoscaler(Scale scale) {
                 : new Decision(
                         size,
                         size == scale.most()
-                                ? busy + "; there are as many as there may be."
-                                : busy + "; more are on their way.");
+                                ? busy + "; it is at its maximum size."
+                                : busy + "; more are starting.");
     }
 
     private Decision fewer(int size, double share, List<Load> history, Duration sinceShrunk) {
@@ -120,12 +121,12 @@ public record Autoscaler(Scale scale) {
                 || sinceShrunk.compareTo(BETWEEN_REMOVALS) < 0) {
             return new Decision(
                     size,
-                    "Its instances are %s busy; if that lasts, there will be fewer."
+                    "Its instances are %s busy; it will scale in if that lasts."
                             .formatted(percent(share)));
         }
         int next = Math.max(needed, size - Math.max(1, size / REMOVED_AT_ONCE));
         return new Decision(
-                next, "For five minutes %d could have done its work.".formatted(needed));
+                next, "For five minutes, %d instances would have been enough.".formatted(needed));
     }
 
     /** Who says nothing counts as busy as it should be: silence makes nothing smaller. */

@@ -60,7 +60,8 @@ public final class Subscriptions {
                     .map(profile -> render(request, profile))
                     .orElseGet(Answer::notFound);
         } catch (ProblemException e) {
-            return Answer.refusal(503, "This subscription cannot be made now. Ask for help.");
+            return Answer.refusal(
+                    503, "This subscription is temporarily unavailable. Contact support.");
         }
     }
 

@@ -113,7 +113,8 @@ final class FleetTest {
         link();
         JsonNode plan = root.delete(OTHER + "?plan=true").json();
         assertThat(plan.path("removes")).isEmpty();
-        assertThat(plan.path("effects").toString()).contains("Its nodes go on");
+        assertThat(plan.path("effects").toString())
+                .contains("Its nodes, users and console keep running");
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
 
         assertThat(root.delete(OTHER).status()).isEqualTo(204);
@@ -138,7 +139,7 @@ final class FleetTest {
                             JsonNode card = root.get(OTHER).json();
                             assertThat(card.at("/link/reached").asBoolean()).isFalse();
                             assertThat(card.at("/status/why").asString())
-                                    .startsWith("Not reached since ");
+                                    .startsWith("Unreachable since ");
                             assertThat(card.at("/counts/masters").asInt()).isEqualTo(1);
                         });
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(503);

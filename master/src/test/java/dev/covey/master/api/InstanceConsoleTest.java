@@ -81,7 +81,8 @@ final class InstanceConsoleTest {
     @Test
     void aWorkerThatFallsSilentEndsTheLogWithAReason() {
         rig.worker.says = _ -> List.of(output("hi"));
-        assertThat(root.get(BLOG + "/log").text()).contains("event: failure", "worker is gone");
+        assertThat(root.get(BLOG + "/log").text())
+                .contains("event: failure", "connection to its worker was lost");
     }
 
     @Test

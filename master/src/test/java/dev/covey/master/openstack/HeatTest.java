@@ -143,12 +143,12 @@ class HeatTest {
         assertThat(stacks.connections(login, before.balancer())).isZero();
         deleteByHand("/lbaas/loadbalancers/" + before.balancer() + "?cascade=true");
         awaited(
-                "the load balancer anew",
+                "the load balancer again",
                 seen -> seen.state() == State.COMING,
                 order(NAME, four, three));
-        ObservedStack anew = settled("with all that hangs on it", four, three);
-        assertThat(anew.balancer()).isNotEqualTo(before.balancer());
-        assertThat(serverOf(anew, "a-4").answers()).isTrue();
+        ObservedStack again = settled("with all that hangs on it", four, three);
+        assertThat(again.balancer()).isNotEqualTo(before.balancer());
+        assertThat(serverOf(again, "a-4").answers()).isTrue();
         StackOrder guarded = guarded(order(NAME, four, three));
         ObservedStack with = awaited("a bastion", seen -> seen.state() == State.SETTLED, guarded);
         assertThat(with.bastion()).startsWith("203.0.113.").isNotEqualTo(with.address());

@@ -67,7 +67,7 @@ final class PlayedStack {
         isStuck = true;
     }
 
-    /** A part is made anew when something is ordered next. */
+    /** A part is made again when something is ordered next. */
     void condemn(String part) {
         parts.computeIfPresent(part, (_, old) -> old.failed());
     }

@@ -175,7 +175,7 @@ class StacksTest {
     void aStackEndsAndMayComeAgain() {
         decided(ORDER);
         assertThat(stacks.remove(cloud.login(), "web", OWNER, () -> {})).isFalse();
-        assertThat(settle(ORDER).why()).contains("has to end first");
+        assertThat(settle(ORDER).why()).contains("earlier stack");
         assertThat(decided(ORDER).state()).isEqualTo(State.SETTLED);
         assertThat(changes())
                 .containsExactly(

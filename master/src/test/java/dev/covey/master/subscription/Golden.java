@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Expected outputs in files; {@code -Drewrite=true} writes them anew. */
+/** Expected outputs in files; {@code -Drewrite=true} writes them again. */
 public final class Golden {
 
     private static final Path FOLDER =

@@ -136,7 +136,7 @@ public final class Json {
         String path = e.getPathReference().replaceAll("\\S+\\[\"", "").replace("\"]", "");
         String field = path.replaceAll("->", ".").strip();
         if (field.isEmpty() || field.length() > 200 || field.contains("[")) {
-            return "Expected JSON of the documented shape, but it cannot be read"
+            return "Expected JSON in the documented format, but it cannot be read"
                     + (e.getLocation() == null
                             ? "."
                             : " (line %d, column %d)."
@@ -144,9 +144,9 @@ public final class Json {
                                             e.getLocation().getLineNr(),
                                             e.getLocation().getColumnNr()));
         }
-        return "Expected JSON of the documented shape, but '"
+        return "Expected JSON in the documented format, but '"
                 + field
-                + "' is unknown, missing or of another type.";
+                + "' is unknown, missing or of the wrong type.";
     }
 
     private static ProblemException malformed(String message) {

@@ -113,15 +113,14 @@ public final class Authority {
         Check.that(
                 order.name().clusterId().equals(clusterId()),
                 "clusterId",
-                "this cluster's",
+                "the id of this cluster",
                 order.name().clusterId());
         Instant end = certificate.getNotAfter().toInstant();
         if (!now.isBefore(end)) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "authority_expired",
-                            "Expected to issue a certificate, but the cluster's authority expired"
-                                    + " on "
+                            "Expected to issue a certificate, but the cluster's CA expired on "
                                     + end
                                     + ". Rotate it with 'covey cert rotate'."));
         }
@@ -185,8 +184,8 @@ public final class Authority {
         return new ProblemException(
                 new Problem.Failed(
                         "authority_mismatch",
-                        "Expected the authority's key to fit one of the known authorities, but it"
-                                + " fits none. Restore both from the same backup."));
+                        "Expected the CA key to match a trusted CA certificate, but it matches"
+                                + " none. Restore both from the same backup."));
     }
 
     @Override

@@ -142,7 +142,8 @@ record CertificateForm(BigInteger serial, Instant from, Instant until) {
                     };
             case SERVER, RELAY -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
             case READER, CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
-            case AUTHORITY -> throw new IllegalArgumentException("an authority is no leaf");
+            case AUTHORITY ->
+                    throw new IllegalArgumentException("a CA cannot have a leaf certificate");
         };
     }
 
@@ -176,6 +177,6 @@ record CertificateForm(BigInteger serial, Instant from, Instant until) {
     }
 
     private static IllegalStateException impossible(Exception cause) {
-        return new IllegalStateException("a checked order can be encoded", cause);
+        return new IllegalStateException("failed to encode a validated certificate", cause);
     }
 }

@@ -49,7 +49,11 @@ public record CertificateOrder(
                 "life",
                 "between one minute and ten years",
                 life);
-        Check.that(name.kind() != PeerName.Kind.AUTHORITY, "name", "not an authority", name.uri());
+        Check.that(
+                name.kind() != PeerName.Kind.AUTHORITY,
+                "name",
+                "a subject other than a CA",
+                name.uri());
     }
 
     /** A member's certificate, which lives a day. */

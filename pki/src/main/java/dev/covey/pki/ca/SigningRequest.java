@@ -34,7 +34,7 @@ public record SigningRequest(ECPublicKey key) {
                     .build(signer)
                     .getEncoded();
         } catch (OperatorCreationException | IOException e) {
-            throw new IllegalStateException("a P-256 key can sign a request for itself", e);
+            throw new IllegalStateException("failed to sign a request with a P-256 key", e);
         }
     }
 
@@ -56,7 +56,7 @@ public record SigningRequest(ECPublicKey key) {
             // The parser answers hostile bytes with many kinds of run-time exceptions.
             throw refused("it cannot be read");
         }
-        throw refused("its signature does not fit its key");
+        throw refused("its signature does not match its key");
     }
 
     private static ProblemException refused(String why) {
@@ -65,6 +65,6 @@ public record SigningRequest(ECPublicKey key) {
                         "bad_signing_request",
                         "Expected a PKCS#10 signing request, but "
                                 + why
-                                + ". Make a new one with this version of covey."));
+                                + ". Create a new one with this version of covey."));
     }
 }

@@ -56,7 +56,7 @@ public final class CertificateFiles {
         try {
             return Pem.certificates(text);
         } catch (ProblemException e) {
-            throw refused(file, "no certificate in it can be read");
+            throw refused(file, "it contains no readable certificate");
         }
     }
 
@@ -119,7 +119,7 @@ public final class CertificateFiles {
         return new ProblemException(
                 new Problem.Malformed(
                         "certificate_file",
-                        "Expected to use %s for TLS, but %s. Give a certificate and its unencrypted key in PEM form."
+                        "Expected to use %s for TLS, but %s. Provide a certificate and its unencrypted key in PEM format."
                                 .formatted(file, why)));
     }
 }

@@ -134,7 +134,7 @@ public final class IdentityDirectory {
                         "identity_incomplete",
                         "Expected "
                                 + file
-                                + " beside the node's certificate, but it is missing. Restore the"
-                                + " data directory as a whole, or join again."));
+                                + " next to the node's certificate, but it is missing. Restore the"
+                                + " whole data directory, or join again."));
     }
 }

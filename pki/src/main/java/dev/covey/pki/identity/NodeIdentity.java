@@ -53,7 +53,7 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities
             P256Key newKey, List<X509Certificate> newChain, Authorities newAuthorities) {
         NodeIdentity next = new NodeIdentity(newKey, newChain, newAuthorities);
         if (!next.nodeId().equals(nodeId()) || !next.clusterId().equals(clusterId())) {
-            throw mismatch("the renewed certificate is another node's");
+            throw mismatch("the renewed certificate belongs to another node");
         }
         return next;
     }
@@ -65,20 +65,20 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities
         }
         X509Certificate own = chain.getFirst();
         if (authorities.signerOf(own).isEmpty()) {
-            throw mismatch("the certificate is from an authority that this node does not believe");
+            throw mismatch("the certificate is from a CA that this node does not trust");
         }
         return PeerName.of(own)
                 .filter(name -> name.kind() == PeerName.Kind.NODE)
-                .orElseThrow(() -> mismatch("the certificate is not a node's"));
+                .orElseThrow(() -> mismatch("the certificate is not a node certificate"));
     }
 
     private static ProblemException mismatch(String why) {
         return new ProblemException(
                 new Problem.Failed(
                         "identity_mismatch",
-                        "Expected the node's key, certificate and authorities to fit together, but "
+                        "Expected the node's key, certificate and trusted CAs to match, but "
                                 + why
-                                + ". Restore the data directory as a whole, or join again."));
+                                + ". Restore the whole data directory, or join again."));
     }
 
     @Override

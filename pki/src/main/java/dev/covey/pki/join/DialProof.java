@@ -85,7 +85,7 @@ public final class DialProof {
 
     private static ProblemException malformed() {
         return new ProblemException(
-                new Problem.Invalid("nonce", "the 43 characters of a nonce", "something else"));
+                new Problem.Invalid("nonce", "a nonce of 43 characters", "something else"));
     }
 
     @Override

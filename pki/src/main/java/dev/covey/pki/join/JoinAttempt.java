@@ -36,8 +36,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
             throw refused("join_string_expired", "it expired at " + spec.expiresAt());
         }
         if (status.usedBy().size() >= spec.uses()) {
-            throw refused(
-                    "join_string_used", "it was good for %d and is used up".formatted(spec.uses()));
+            throw refused("join_string_used", "it is used up (limit: %d)".formatted(spec.uses()));
         }
         if (!spec.cidr().isEmpty() && !Cidr.parse(spec.cidr()).contains(from)) {
             throw refused(
@@ -48,7 +47,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
         if (roles.isEmpty() || !spec.roles().containsAll(roles)) {
             throw refused(
                     "join_string_role",
-                    "it is for %s and this machine wants to be %s"
+                    "it is for %s and this machine requested %s"
                             .formatted(words(spec.roles()), words(roles)));
         }
     }
@@ -57,9 +56,9 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
     public static ProblemException unknown() {
         return new ProblemException(
                 new Problem.Unauthenticated(
-                        "Expected a join string of this cluster, but it is not known here: it was"
-                                + " revoked, or made before a restore. Make a new one with"
-                                + " 'covey join-info'."));
+                        "Expected a join string of this cluster, but it is not recognized: it was"
+                            + " revoked, or created before a restore. Create a new one with 'covey"
+                            + " join-info'."));
     }
 
     private static String words(Set<Role> roles) {
@@ -77,8 +76,8 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
         return new ProblemException(
                 new Problem.Forbidden(
                         code,
-                        "Expected a join string that is good for this machine, but "
+                        "Expected a join string that is valid for this machine, but "
                                 + why
-                                + ". Make a new one with 'covey join-info'."));
+                                + ". Create a new one with 'covey join-info'."));
     }
 }

@@ -65,8 +65,8 @@ public final class JoinSecret {
         return new ProblemException(
                 new Problem.Malformed(
                         "bad_join_secret",
-                        "Expected the 27 characters of a join secret, but this is none."
-                                + " Use the join string as it was printed."));
+                        "Expected a join secret of 27 characters, but it is malformed. Use the join"
+                                + " string exactly as it was printed."));
     }
 
     @Override

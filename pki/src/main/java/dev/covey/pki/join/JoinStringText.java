@@ -64,7 +64,7 @@ final class JoinStringText {
         }
         String text = given.replaceAll("\\s+", "");
         if (text.isEmpty()) {
-            throw refused("empty", "there is nothing");
+            throw refused("empty", "it is empty");
         }
         checkPrefix(text);
         byte[] body = checkedBody(text.substring(PREFIX.length()));
@@ -75,7 +75,7 @@ final class JoinStringText {
                 | ArithmeticException
                 | ProblemException e) {
             // Not passed on: what it quotes could be a piece of the secret.
-            throw refused("damaged", "its content makes no sense");
+            throw refused("damaged", "its content is invalid");
         }
     }
 
@@ -87,7 +87,7 @@ final class JoinStringText {
         if (match.matches()) {
             throw refused(
                     "version",
-                    "it is of form %s and this program reads form 1: another release made it"
+                    "it has format %s and this release reads only format 1"
                             .formatted(match.group(1)));
         }
         throw refused("unknown", "it does not start with '" + PREFIX + "'");
@@ -148,7 +148,7 @@ final class JoinStringText {
             }
         }
         if (bits(roles) != bits) {
-            throw new ArithmeticException("a role that this form does not know");
+            throw new ArithmeticException("unknown role");
         }
         return roles;
     }
@@ -193,7 +193,7 @@ final class JoinStringText {
                         "join_string_" + code,
                         "Expected a join string, but "
                                 + why
-                                + ". Copy the whole line that 'covey join-info' printed, or make a"
-                                + " new one."));
+                                + ". Copy the whole line that 'covey join-info' printed, or create"
+                                + " a new one."));
     }
 }

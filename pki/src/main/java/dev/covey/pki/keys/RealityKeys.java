@@ -37,7 +37,7 @@ public record RealityKeys(String privateKey, String publicKey) {
     /** The key with this private half; a text that is none is refused without repeating it. */
     public static RealityKeys of(String privateKey) {
         boolean form = privateKey.matches("[A-Za-z0-9_-]{43}");
-        Check.that(form, "privateKey", "32 bytes in base64url", "another text");
+        Check.that(form, "privateKey", "32 bytes in base64url", "something else");
         return of(Base64.getUrlDecoder().decode(privateKey));
     }
 

@@ -83,8 +83,8 @@ final class PassphraseKey {
         throw new ProblemException(
                 new Problem.Forbidden(
                         "wrong_passphrase",
-                        "Expected the passphrase that the file was encrypted with, but this is"
-                                + " another, or the file's first bytes are damaged."));
+                        "Expected the passphrase that the file was encrypted with, but it does not"
+                                + " match, or the file header is damaged."));
     }
 
     /** What the file begins with. */

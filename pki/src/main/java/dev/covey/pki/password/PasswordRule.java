@@ -31,7 +31,7 @@ public final class PasswordRule {
             throw refused("it has " + characters);
         }
         if (password.codePoints().distinct().count() < 4) {
-            throw refused("it has only a few different ones");
+            throw refused("too repetitive");
         }
     }
 

@@ -58,7 +58,7 @@ public final class Passwords {
     }
 
     /**
-     * True if a stored text should be made anew at the next login, because the cost has changed.
+     * True if a stored text should be made again at the next login, because the cost has changed.
      */
     public static boolean outdated(String stored) {
         return !PhcString.parse(stored).cost().equals(Cost.CURRENT);

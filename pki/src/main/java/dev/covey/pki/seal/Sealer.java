@@ -86,7 +86,7 @@ public final class Sealer {
         return new String(open(place, sealed), StandardCharsets.UTF_8);
     }
 
-    /** True if a box is sealed with the newest key; else it should be opened and sealed anew. */
+    /** True if a box is sealed with the newest key; else it should be opened and sealed again. */
     public boolean newest(String place, Sealed sealed) {
         return keyId(decode(place, sealed)).equals(keys.newest().id());
     }
@@ -126,6 +126,6 @@ public final class Sealer {
                         "Expected to open the secret of "
                                 + place
                                 + ", but it was changed, moved, or sealed with a key that this"
-                                + " master does not have. Set the secret anew."));
+                                + " master does not have. Set the secret again."));
     }
 }

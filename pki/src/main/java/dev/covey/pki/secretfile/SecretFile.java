@@ -96,7 +96,7 @@ public final class SecretFile {
                 Files.setPosixFilePermissions(directory, OWNER_DIRECTORY);
             }
         } catch (IOException e) {
-            throw failed("directory_not_made", "make the directory " + directory, e);
+            throw failed("directory_not_made", "create the directory " + directory, e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class SecretFile {
         return new ProblemException(
                 new Problem.Failed(
                         code,
-                        "Expected to %s, but: %s. Check the disk and who owns it."
+                        "Expected to %s, but it failed: %s. Check the disk and the file ownership."
                                 .formatted(what, reason(cause))));
     }
 

@@ -48,7 +48,7 @@ public final class DatedTrust extends ChainTrust {
         return new DatedTrust(
                 authorities,
                 EnumSet.of(PeerName.Kind.SERVER),
-                peer -> MemberPolicy.denied("a node's certificate is not a server's"),
+                peer -> MemberPolicy.denied("a node certificate is not a server certificate"),
                 clock);
     }
 

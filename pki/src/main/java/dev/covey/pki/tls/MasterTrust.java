@@ -40,7 +40,7 @@ public final class MasterTrust extends ChainTrust {
         Peer peer = PeerCheck.genuine(chain, authorities.get(), PeerCheck.SERVER);
         boolean server = peer.name().kind() == PeerName.Kind.SERVER;
         if (!server || !masters.test(peer.name().id())) {
-            throw new CertificateException("not a master answers, but " + peer.name().id());
+            throw new CertificateException("the peer is not a master: " + peer.name().id());
         }
     }
 

@@ -27,10 +27,10 @@ public record MemberList(Map<String, String> pins, Set<String> removed) implemen
         }
         @Nullable String pin = pins.get(id);
         if (pin == null) {
-            return MemberPolicy.denied("node " + id + " is no member");
+            return MemberPolicy.denied("node " + id + " is not a member");
         }
         return Digest.same(pin, peer.keyPin())
                 ? MemberPolicy.allowed()
-                : MemberPolicy.denied("node " + id + " has another key than it joined with");
+                : MemberPolicy.denied("node " + id + " has a different key than it joined with");
     }
 }

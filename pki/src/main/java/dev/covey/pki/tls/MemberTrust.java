@@ -55,7 +55,7 @@ public final class MemberTrust extends ChainTrust {
                     Peer peer = genuine(chain, PeerCheck.SERVER);
                     if (!expected.is(peer, dialled)) {
                         throw new CertificateException(
-                                "another node answers than was dialled: " + peer.name().id());
+                                "reached a different node than expected: " + peer.name().id());
                     }
                     admit(peer);
                 });
@@ -77,7 +77,7 @@ public final class MemberTrust extends ChainTrust {
 
     private void admit(Peer peer) throws CertificateException {
         if (peer.name().kind() != PeerName.Kind.NODE) {
-            throw new CertificateException("the peer's certificate is not a node's");
+            throw new CertificateException("the peer's certificate is not a node certificate");
         }
         switch (policy.judge(peer)) {
             case MemberPolicy.Denied(String reason) -> throw new CertificateException(reason);

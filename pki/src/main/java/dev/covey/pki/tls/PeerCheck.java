@@ -26,7 +26,7 @@ final class PeerCheck {
     static Peer genuine(X509Certificate[] chain, Authorities authorities, String purpose)
             throws CertificateException {
         if (chain.length == 0) {
-            throw new CertificateException("the peer shows no certificate");
+            throw new CertificateException("the peer presented no certificate");
         }
         X509Certificate leaf = chain[0];
         X509Certificate signer =
@@ -36,7 +36,7 @@ final class PeerCheck {
                                 () ->
                                         new CertificateException(
                                                 "the peer's certificate is not from this cluster's"
-                                                        + " authority"));
+                                                        + " CA"));
         if (!usable(leaf, purpose)) {
             throw new CertificateException("the peer's certificate is not for this purpose");
         }
@@ -46,7 +46,7 @@ final class PeerCheck {
                 .orElseThrow(
                         () ->
                                 new CertificateException(
-                                        "the peer's certificate names nobody of this cluster"));
+                                        "the peer's certificate has no identity in this cluster"));
     }
 
     /**

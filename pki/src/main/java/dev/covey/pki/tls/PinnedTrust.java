@@ -54,7 +54,7 @@ public final class PinnedTrust extends ChainTrust {
                         .orElseThrow(() -> otherCluster(chain));
         Peer peer = PeerCheck.genuine(chain, Authorities.of(authority), PeerCheck.SERVER);
         if (peer.name().kind() != PeerName.Kind.SERVER) {
-            throw new CertificateException("the peer's certificate is not a server's");
+            throw new CertificateException("the peer's certificate is not a server certificate");
         }
         DatedTrust.checkDates(peer, clock.instant());
         seen.set(authority);
@@ -76,9 +76,9 @@ public final class PinnedTrust extends ChainTrust {
                 new ProblemException(
                         new Problem.Failed(
                                 "authority_unknown",
-                                ("Expected the cluster whose authority has the SHA-256 %s, but the"
-                                     + " server presents %s. Nothing was sent. Check the address"
-                                     + " and make a new join string with 'covey join-info'.")
+                                ("Expected the cluster whose CA has the SHA-256 %s, but the server"
+                                     + " presents %s. Nothing was sent. Check the address and"
+                                     + " create a new join string with 'covey join-info'.")
                                         .formatted(digest, found))));
     }
 }

@@ -33,7 +33,7 @@ public final class Tls {
 
     private static final int MOST_CAUSES = 16;
 
-    // Only of clients without a certificate: all others shake hands anew each time.
+    // Only of clients without a certificate: all others shake hands again each time.
     private static final int MOST_SESSIONS = 1024;
 
     private Tls() {}

@@ -116,7 +116,7 @@ public final class KeyWrap {
                         "wrapped_key_unreadable",
                         "Expected to open the "
                                 + purpose
-                                + " that was encrypted for this node, but it was changed or is"
-                                + " another node's. Restore it from a backup, or join again."));
+                                + " that was encrypted for this node, but it was changed or belongs"
+                                + " to another node. Restore it from a backup, or join again."));
     }
 }

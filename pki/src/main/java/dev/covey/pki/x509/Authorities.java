@@ -32,7 +32,7 @@ public record Authorities(List<X509Certificate> certificates) {
                     isAuthority(each),
                     "authorities",
                     "self-signed certificate authorities",
-                    "a certificate that is none");
+                    "another kind of certificate");
         }
     }
 

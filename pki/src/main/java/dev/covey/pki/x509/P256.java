@@ -101,7 +101,7 @@ public final class P256 {
         return new ProblemException(
                 new Problem.Malformed(
                         "bad_public_key",
-                        "Expected a public key on the curve P-256, but it is something else."
-                                + " Make a new key with this version of covey."));
+                        "Expected a public key on the curve P-256, but it is something else. Create"
+                                + " a new key with this version of covey."));
     }
 }

@@ -107,8 +107,8 @@ public final class Pem {
         return new ProblemException(
                 new Problem.Malformed(
                         "bad_pem",
-                        "Expected certificates or keys in PEM form, but "
+                        "Expected certificates or keys in PEM format, but "
                                 + why
-                                + ". Give the file as the authority issued it."));
+                                + ". Provide the file exactly as the CA issued it."));
     }
 }

@@ -56,10 +56,10 @@ class SealerTest {
         Sealer next = new Sealer(two, RANDOM);
         assertThat(next.openText(PLACE, old)).isEqualTo("secret");
         assertThat(next.newest(PLACE, old)).isFalse();
-        Sealed anew = next.seal(PLACE, next.open(PLACE, old));
-        assertThat(next.newest(PLACE, anew)).isTrue();
+        Sealed again = next.seal(PLACE, next.open(PLACE, old));
+        assertThat(next.newest(PLACE, again)).isTrue();
         Sealer last = new Sealer(two.newestOnly(), RANDOM);
-        assertThat(last.openText(PLACE, anew)).isEqualTo("secret");
+        assertThat(last.openText(PLACE, again)).isEqualTo("secret");
         assertThat(Refusals.code(() -> last.open(PLACE, old))).isEqualTo("seal_broken");
     }
 

@@ -72,7 +72,7 @@ class GrpcTlsTest {
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
             assertThat(ask(server, client, "m1")).isEqualTo("w1");
             assertThatThrownBy(() -> ask(server, client, "m2"))
-                    .hasStackTraceContaining("another node answers");
+                    .hasStackTraceContaining("reached a different node");
 
             NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(60));
             masterLive.swap(renewed.credentials());

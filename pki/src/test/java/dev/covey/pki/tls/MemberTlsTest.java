@@ -73,12 +73,12 @@ class MemberTlsTest {
     void aNodeOfAnotherClusterIsRefusedByBothSides() {
         TestTrust foreign = TestTrust.cluster("c1");
         NodeIdentity stranger = foreign.node("w1", worker.key(), NOW);
-        assertRefused(stranger, "not from this cluster's authority");
+        assertRefused(stranger, "not from this cluster's CA");
         events.clear();
         SSLContext own =
                 Tls.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
         assertThatThrownBy(() -> server.call(own, Tls.memberClient()))
-                .hasStackTraceContaining("not from this cluster's authority");
+                .hasStackTraceContaining("not from this cluster's CA");
     }
 
     @Test
@@ -87,9 +87,9 @@ class MemberTlsTest {
                 new MemberList(
                         Map.of("m1", master.key().pin(), "w1", worker.key().pin()), Set.of("w1")));
         assertRefused(worker, "w1 was removed");
-        assertRefused(trust.node("w9"), "w9 is no member");
+        assertRefused(trust.node("w9"), "w9 is not a member");
         admit(master, worker);
-        assertRefused(trust.node("w1"), "w1 has another key");
+        assertRefused(trust.node("w1"), "w1 has a different key");
     }
 
     @Test
@@ -128,7 +128,7 @@ class MemberTlsTest {
             events.clear();
             assertThatThrownBy(() -> server.call(context, Tls.memberClient()))
                     .isInstanceOf(IOException.class);
-            assertThat(events).anyMatch(each -> each.contains("not a node's"));
+            assertThat(events).anyMatch(each -> each.contains("not a node certificate"));
         }
     }
 
@@ -141,14 +141,14 @@ class MemberTlsTest {
                                 server.call(
                                         context(worker, ExpectedPeer.node("m2")),
                                         Tls.memberClient()))
-                .hasStackTraceContaining("another node answers");
+                .hasStackTraceContaining("reached a different node");
         assertThatThrownBy(
                         () ->
                                 server.call(
                                         context(worker, ExpectedPeer.namedByHost()),
                                         Tls.memberClient(),
                                         "m2"))
-                .hasStackTraceContaining("another node answers");
+                .hasStackTraceContaining("reached a different node");
     }
 
     @Test
@@ -164,14 +164,14 @@ class MemberTlsTest {
     void theAuthorityChangesWithoutARestart() throws IOException {
         TestTrust next = TestTrust.cluster("c1");
         NodeIdentity moved = next.node("w1", worker.key(), NOW);
-        assertRefused(moved, "not from this cluster's authority");
+        assertRefused(moved, "not from this cluster's CA");
         believed.set(trust.authorities().with(next.authority().certificate()));
         call(worker);
         call(moved);
         believed.set(next.authorities());
         masterLive.swap(next.node("m1", master.key(), NOW).credentials());
         call(moved);
-        assertRefused(worker, "not from this cluster's authority");
+        assertRefused(worker, "not from this cluster's CA");
     }
 
     @Test
@@ -260,12 +260,12 @@ class MemberTlsTest {
     void aMemberThatMissedANewAuthorityIsKnownByItsPinnedKey() throws IOException {
         TestTrust next = TestTrust.cluster("c1");
         believed.set(next.authorities());
-        assertRefused(worker, "not from this cluster's authority");
+        assertRefused(worker, "not from this cluster's CA");
         pinned = true;
         SSLContext old =
                 Tls.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
         server.call(old, Tls.memberClient());
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
-        assertRefused(trust.node("w1"), "not from this cluster's authority");
+        assertRefused(trust.node("w1"), "not from this cluster's CA");
     }
 }

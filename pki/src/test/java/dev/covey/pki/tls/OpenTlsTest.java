@@ -107,7 +107,8 @@ class OpenTlsTest {
     void aWorkerCannotPlayAMaster() throws IOException {
         served.swap(trust.node("w1").credentials());
         assertThatThrownBy(() -> call(null, NOW)).hasStackTraceContaining("not accepted");
-        assertThatThrownBy(() -> join(digest, NOW)).hasStackTraceContaining("not a server's");
+        assertThatThrownBy(() -> join(digest, NOW))
+                .hasStackTraceContaining("not a server certificate");
     }
 
     @Test
@@ -134,7 +135,7 @@ class OpenTlsTest {
         var chain = List.of(other.certificate(), trust.authority().certificate());
         served.swap(new Credentials(other.key(), chain));
         assertThatThrownBy(() -> join(digest, NOW))
-                .hasStackTraceContaining("not from this cluster's authority");
+                .hasStackTraceContaining("not from this cluster's CA");
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class Blobs {
         long ahead = offset - part.length();
         if (ahead > 0 || offset + content.remaining() > total) {
             throw new IOException(
-                    "expected what follows byte %d of %d".formatted(part.length(), total));
+                    "expected the chunk after byte %d of %d".formatted(part.length(), total));
         }
         ByteBuffer news = content.duplicate();
         news.position(news.position() + (int) Math.min(news.remaining(), -ahead));
@@ -102,7 +102,7 @@ public final class Blobs {
         parts.remove(digest);
         if (!HexFormat.of().formatHex(part.digest().digest()).equals(digest)) {
             Files.deleteIfExists(path(digest));
-            throw new IOException("it is not what its digest says");
+            throw new IOException("the content does not match its digest");
         }
         try (RandomAccessFile file = new RandomAccessFile(path(digest).toFile(), "rw")) {
             file.getFD().sync();

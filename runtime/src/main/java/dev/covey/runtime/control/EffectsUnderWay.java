@@ -45,7 +45,11 @@ final class EffectsUnderWay {
         }
         long written = ports.store().view().get(effect.row()).map(Row::modRevision).orElse(0L);
         if (written <= begun) {
-            LOG.error("{} wants {}, but did not write '{}' first", work, effect.id(), effect.row());
+            LOG.error(
+                    "{} requested {}, but did not write '{}' first",
+                    work,
+                    effect.id(),
+                    effect.row());
             return true;
         }
         ids.add(effect.id());
@@ -75,7 +79,7 @@ final class EffectsUnderWay {
                 : new News.Failed(effect, Effector.problem(failure));
     }
 
-    /** Its end was made part of a committed plan: from now on it may be started anew. */
+    /** Its end was made part of a committed plan: from now on it may be started again. */
     void dealtWith(List<News> news) {
         for (News one : news) {
             if (!(one instanceof News.Progress)) {

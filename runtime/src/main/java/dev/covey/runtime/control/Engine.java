@@ -237,7 +237,7 @@ public final class Engine implements Loop.Step {
                 commit(attempt, reads);
             }
         } catch (RuntimeException e) {
-            LOG.error("{} could not be judged", work, e);
+            LOG.error("failed to reconcile {}", work, e);
             again(work, nanos);
         }
     }
@@ -300,7 +300,7 @@ public final class Engine implements Loop.Step {
                 settled(attempt, nanos);
             }
             case Outcome.Unknown _ -> again(work, nanos);
-            case Outcome.NotLeader _ -> giveUp(work, "this member does not lead");
+            case Outcome.NotLeader _ -> giveUp(work, "this member is not the leader");
             case Outcome.Refused(var refusal) -> refused(work, refusal, nanos);
         }
     }
@@ -321,7 +321,7 @@ public final class Engine implements Loop.Step {
     }
 
     private void giveUp(Work work, String why) {
-        LOG.info("controllers of epoch {} stop: {}", epoch, why);
+        LOG.info("stopping the controllers of epoch {}: {}", epoch, why);
         queue.done(work);
         over = true;
     }

@@ -73,6 +73,7 @@ final class Reads implements View {
 
     @Override
     public KeySpace keys() {
-        throw new IllegalStateException("a judgement reads rows only, so that it can be asserted");
+        throw new IllegalStateException(
+                "controllers may only read rows, so that every read can be asserted");
     }
 }

@@ -89,6 +89,7 @@ public final class Scope {
                         UNCONFIRMED,
                         "Expected to act as the active master of epoch "
                                 + epoch
-                                + ", but that could not be confirmed. The next one goes on."));
+                                + ", but that could not be confirmed. The next active master will"
+                                + " continue."));
     }
 }

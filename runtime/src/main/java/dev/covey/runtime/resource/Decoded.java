@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Remembers decoded resources by the revisions of their rows, so that a list of thousands decodes
- * only what changed. Bounded: when full it starts anew. Safe from any thread.
+ * only what changed. Bounded: when full it starts again. Safe from any thread.
  */
 public final class Decoded {
 

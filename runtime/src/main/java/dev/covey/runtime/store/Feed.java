@@ -78,7 +78,7 @@ class Feed implements Watch {
         try {
             deliver();
         } catch (RuntimeException e) {
-            LOG.error("a watcher failed at revision {} and is cut off", delivered, e);
+            LOG.error("a watcher failed at revision {}; closing its watch", delivered, e);
             end(new Batch.CutOff(delivered));
         }
     }

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 /**
  * Makes a request repeatable once: the store remembers the reply under (caller, id) and gives it
  * again instead of applying the request a second time. What changed nothing is not remembered, so
- * that a transaction that was refused may be built anew and sent under the same id. (An earlier
+ * that a transaction that was refused may be built again and sent under the same id. (An earlier
  * attempt whose outcome is unknown may still arrive after such a refusal: what guards against it
  * are its compares.)
  *

@@ -28,7 +28,9 @@ public sealed interface StoreRefusal {
 
         @Override
         public String message() {
-            return "Expected '" + key() + "' to be as it was read, but it changed. Read it again.";
+            return "Expected '"
+                    + key()
+                    + "' to be unchanged since it was read, but it changed. Read it again.";
         }
     }
 
@@ -64,7 +66,7 @@ public sealed interface StoreRefusal {
     record NoSpace(long used, long quota) implements StoreRefusal {
         @Override
         public String message() {
-            return "Expected room in the store, but %d of %d bytes are used. Delete something."
+            return "Expected free space in the store, but %d of %d bytes are used. Delete unused resources."
                     .formatted(used, quota);
         }
     }

@@ -46,7 +46,7 @@ public final class Watches implements AutoCloseable {
             throw new ProblemException(
                     new Problem.LimitReached(
                             "watches",
-                            "Expected at most %d watches on a member. End some first."
+                            "Expected at most %d watches on a member. Close some first."
                                     .formatted(MAX_WATCHES)));
         }
         Feed feed =

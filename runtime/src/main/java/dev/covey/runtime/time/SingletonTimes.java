@@ -24,7 +24,7 @@ public final class SingletonTimes {
 
     /**
      * Masters confirm it on its worker no longer, and say so in the database. Its time there is
-     * over anyway by now; and only what can no longer be confirmed is placed anew.
+     * over anyway by now; and only what can no longer be confirmed is placed again.
      */
     public static final Duration WITHDRAWN = Duration.ofSeconds(9);
 

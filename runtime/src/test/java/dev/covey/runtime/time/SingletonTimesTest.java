@@ -10,8 +10,8 @@ final class SingletonTimesTest {
     @Test
     void aSingletonIsDeadBeforeItIsPlacedAnewWhateverTheClocks() {
         double dead = SingletonTimes.DEAD.toMillis() / (1 - SingletonTimes.RATE_ERROR);
-        double anew = SingletonTimes.PLACED_ANEW.toMillis() / (1 + SingletonTimes.RATE_ERROR);
-        assertThat(dead).isLessThan(anew);
+        double again = SingletonTimes.PLACED_ANEW.toMillis() / (1 + SingletonTimes.RATE_ERROR);
+        assertThat(dead).isLessThan(again);
     }
 
     @Test

@@ -68,7 +68,7 @@ final class Rivals {
         }
     }
 
-    /** Two write different fields: neither is lost. What is never answered is never asked anew. */
+    /** Two write different fields: neither is lost. What is never answered is never asked again. */
     private void sameUser() {
         if (!limit.asking && !enabled.asking) {
             limit.write(Integer.toString(1_000_000 + dice.below(1_000_000)));

@@ -17,7 +17,7 @@ public enum Flaw {
     /** Writes do not say what they rest on. */
     NO_CONDITIONS,
 
-    /** Singletons end four seconds late, as if masters placed them anew four seconds early. */
+    /** Singletons end four seconds late, as if masters placed them again four seconds early. */
     TOO_EARLY;
 
     /** The transaction as it is sent. */

@@ -169,7 +169,7 @@ public final class Group {
                 .orElse(List.of(new Endpoint(member + ".example", port)));
     }
 
-    /** Seats a member anew, or for the first time. */
+    /** Seats a member again, or for the first time. */
     public void seat(String name, Seat seat) {
         seats.put(name, seat);
         chronicle.say("masters", name + " is a " + seat.name().toLowerCase(Locale.ROOT));
@@ -349,7 +349,7 @@ public final class Group {
         review();
     }
 
-    /** A master's process begins anew: it knows of no leader, whatever it was. */
+    /** A master's process begins again: it knows of no leader, whatever it was. */
     public void restarted(String member) {
         if (begun) {
             leader = leader.filter(l -> !l.equals(member));

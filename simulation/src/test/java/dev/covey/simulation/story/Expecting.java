@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What must be so at a moment of a story: a log that is written anew must not hide that it no
+ * What must be so at a moment of a story: a log that is written again must not hide that it no
  * longer is. For one thread.
  *
  * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes},

@@ -77,7 +77,7 @@ final class PeerConnection implements Closeable {
                     (int) timeout.toMillis());
             PeerConnection connection = new PeerConnection(socket, tls, true);
             if (!connection.node.equals(node)) {
-                throw new IOException("another node answers: " + connection.node);
+                throw new IOException("reached a different node: " + connection.node);
             }
             return connection;
         } catch (IOException e) {

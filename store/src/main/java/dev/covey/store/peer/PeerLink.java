@@ -121,7 +121,7 @@ final class PeerLink implements AutoCloseable {
                                     : PeerState.Reachability.SILENT));
             if (socket.isOpen() && !lastError.equals(e.toString())) {
                 lastError = e.toString();
-                LOG.info("member {} does not answer: {}", node, lastError);
+                LOG.info("member {} is not responding: {}", node, lastError);
             }
             return old == null ? REDIAL : Duration.ZERO;
         }

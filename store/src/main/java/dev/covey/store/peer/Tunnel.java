@@ -13,7 +13,8 @@ import java.util.concurrent.FutureTask;
 /**
  * Carries one of etcd's connections over a {@link PeerConnection}, as chunks behind their length.
  * An empty chunk ends a direction. After both have ended, the next tunnel can use the same TLS
- * connection: etcd dials anew for every probe, and a handshake for each would swamp a busy machine.
+ * connection: etcd dials again for every probe, and a handshake for each would swamp a busy
+ * machine.
  */
 final class Tunnel implements Closeable {
 

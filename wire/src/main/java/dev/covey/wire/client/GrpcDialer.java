@@ -126,7 +126,7 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
         @Override
         public void onCompleted() {
             channel.shutdownNow();
-            listener.closed("the master ended it");
+            listener.closed("the master closed the connection");
         }
 
         private static String why(Throwable failure) {

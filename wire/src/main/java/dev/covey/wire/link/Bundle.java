@@ -39,7 +39,7 @@ final class Bundle {
         this.begun = begun;
     }
 
-    /** What ended last: a late parcel of it must not begin it anew. */
+    /** What ended last: a late parcel of it must not begin it again. */
     private static final class Recent extends LinkedHashMap<Long, Boolean> {
         private static final long serialVersionUID = 1;
 

@@ -128,7 +128,7 @@ public final class Carrier implements AutoCloseable {
 
     private synchronized void greeted(Way way, String other) {
         if (!process.isEmpty() && !process.equals(other)) {
-            bundle.breakAll(); // it was started anew and knows of nothing
+            bundle.breakAll(); // it was started again and knows of nothing
         }
         process = other;
         long now = means.nanos.getAsLong();
@@ -198,7 +198,7 @@ public final class Carrier implements AutoCloseable {
                 case BEAT -> answered(way, frame.getBeat().getNumber());
                 case PARCEL -> bundle.arrived(frame.getParcel());
                 case RECEIPT -> bundle.receipted(frame.getReceipt());
-                case FRAME_NOT_SET -> LOG.debug("node {} says what this version knows not", node);
+                case FRAME_NOT_SET -> LOG.debug("node {} sent an unknown frame", node);
             }
         }
 

@@ -67,12 +67,12 @@ public final class LinkHost {
         Socket socket = new Socket();
         try {
             if (address == null) {
-                throw new IOException("no door " + flow.door());
+                throw new IOException("unknown service " + flow.door());
             }
             socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
             new Pump(socket, flow, bundle).start(threads);
         } catch (IOException e) {
-            LOG.warn("a connection from another node leads nowhere: {}", e.toString());
+            LOG.warn("cannot forward a connection from another node: {}", e.toString());
             Pump.close(socket);
             bundle.breakOff(flow);
         }

@@ -38,7 +38,7 @@ record LocalDoor(ServerSocket socket) implements AutoCloseable {
                 taker.take(socket.accept());
             } catch (IOException e) {
                 if (!socket.isClosed()) {
-                    LOG.warn("a connection to another node was not taken: {}", e.toString());
+                    LOG.warn("cannot accept a connection for another node: {}", e.toString());
                 }
             }
         }
@@ -53,7 +53,7 @@ record LocalDoor(ServerSocket socket) implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a local port did not close", e);
+            LOG.debug("cannot close a local port", e);
         }
     }
 }

@@ -79,7 +79,7 @@ record Pump(Socket socket, Flow flow, Bundle bundle) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a socket did not close", e);
+            LOG.debug("cannot close a socket", e);
         }
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** One link of another node: dialled, watched, and dialled again. For one thread at a time. */
 final class Way {
 
-    /** A path that says nothing for so long is dialled anew. */
+    /** A path that says nothing for so long is dialled again. */
     private static final long GIVEN_UP = Duration.ofSeconds(5).toNanos();
 
     /** Between attempts. */

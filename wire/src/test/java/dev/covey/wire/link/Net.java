@@ -30,7 +30,7 @@ final class Net implements Carrier.Dialer, AutoCloseable {
         silent.remove(link);
     }
 
-    /** The machine is started anew: all connections are refused at once. */
+    /** The machine is started again: all connections are refused at once. */
     void replace(LinkHost other) {
         host.set(other);
         cables.forEach(Cable::cut);

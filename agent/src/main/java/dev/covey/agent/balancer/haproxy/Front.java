@@ -66,7 +66,7 @@ final class Front implements AutoCloseable {
             settle(balancer);
             return statuses(balancer);
         } catch (IOException | ProblemException e) {
-            throw new ProxyException("HAProxy does not answer: " + e.getMessage(), e);
+            throw new ProxyException("HAProxy is not responding: " + e.getMessage(), e);
         }
     }
 
@@ -92,7 +92,7 @@ final class Front implements AutoCloseable {
             process.stopGracefully();
             return process.count() == 0;
         } catch (IOException e) {
-            throw new ProxyException("HAProxy does not answer: " + e.getMessage(), e);
+            throw new ProxyException("HAProxy is not responding: " + e.getMessage(), e);
         }
     }
 
@@ -101,7 +101,7 @@ final class Front implements AutoCloseable {
         try {
             return Optional.of(address(member.getHost(), member.getPort()));
         } catch (UnknownHostException e) {
-            LOG.debug("{} has no address", member.getHost(), e);
+            LOG.debug("cannot resolve {}", member.getHost(), e);
             return Optional.empty();
         }
     }

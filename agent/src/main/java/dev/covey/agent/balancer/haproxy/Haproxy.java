@@ -64,8 +64,8 @@ public final class Haproxy implements Proxy {
                 program.orElseThrow(
                         () ->
                                 new ProxyException(
-                                        "This worker has no HAProxy. Install the package"
-                                                + " haproxy."));
+                                        "This worker has no HAProxy. Install the haproxy"
+                                                + " package."));
         return fronts.computeIfAbsent(
                 balancer, id -> new Front(haproxy, directory.resolve(id), clock));
     }

@@ -35,7 +35,7 @@ final class Traffic {
         List<MemberLoad> now = new ArrayList<>();
         for (RuntimeApi.Server server : servers) {
             Long then = last.get(server.name());
-            // Another process begins to count anew.
+            // Another process begins to count again.
             if (then != null && then <= server.requests()) {
                 double seconds = passed.toNanos() / 1e9;
                 now.add(

@@ -56,9 +56,9 @@ final class Bulk {
             if (!description.contains(words)) {
                 // The core's words may quote a credential, so only their kind is repeated.
                 throw new DriverException(
-                        "Expected the VPN core to change user "
+                        "The VPN core rejected a change to user "
                                 + each.getKey()
-                                + ", but it refuses ("
+                                + " ("
                                 + each.getValue().getCode()
                                 + ").");
             }

@@ -63,11 +63,11 @@ final class ConfigCompiler {
             return Core.Config.parseFrom(run(Json.bytes(config)));
         } catch (InvalidProtocolBufferException e) {
             throw new DriverException(
-                    "Expected the VPN core to translate its settings, but its output cannot be"
-                            + " read. Install the version that this release asks for.",
+                    "Cannot read the settings that the VPN core compiled. Install the Xray version"
+                            + " that this release requires.",
                     e);
         } catch (IOException e) {
-            throw new DriverException("The VPN core's program cannot be run: " + e.getMessage(), e);
+            throw new DriverException("Cannot run the VPN core: " + e.getMessage(), e);
         }
     }
 
@@ -93,9 +93,9 @@ final class ConfigCompiler {
         if (exit != 0) {
             // Its message may quote a key.
             throw new DriverException(
-                    "Expected the VPN core to accept its settings, but it exits with "
+                    "The VPN core rejected its settings with exit code "
                             + exit
-                            + ". Install the version that this release asks for.");
+                            + ". Install the Xray version that this release requires.");
         }
         return compiled;
     }

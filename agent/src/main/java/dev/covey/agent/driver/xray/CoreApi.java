@@ -159,7 +159,7 @@ final class CoreApi implements AutoCloseable {
                                     number,
                                     addUser(tag, number, users.getOrDefault(number, ""))));
             if (!again.refusedAs("already exists").isEmpty()) {
-                throw new DriverException("The VPN core holds on to users that were taken out.");
+                throw new DriverException("The VPN core still has users that were removed.");
             }
         }
     }
@@ -204,7 +204,7 @@ final class CoreApi implements AutoCloseable {
     Set<String> addresses(long user) throws DriverException {
         GetStatsRequest request =
                 GetStatsRequest.newBuilder().setName("user>>>" + user + ">>>online").build();
-        return call("look who is online", () -> stats().getStatsOnlineIpList(request))
+        return call("list online users", () -> stats().getStatsOnlineIpList(request))
                 .getIpsMap()
                 .keySet();
     }
@@ -214,7 +214,7 @@ final class CoreApi implements AutoCloseable {
         Set<Long> online = new HashSet<>();
         GetAllOnlineUsersRequest request = GetAllOnlineUsersRequest.getDefaultInstance();
         for (String name :
-                call("look who is online", () -> stats().getAllOnlineUsers(request))
+                call("list online users", () -> stats().getAllOnlineUsers(request))
                         .getUsersList()) {
             CounterName.user(name).ifPresent(online::add);
         }
@@ -261,7 +261,7 @@ final class CoreApi implements AutoCloseable {
             throw new DriverException(
                     "Expected the VPN core to "
                             + what
-                            + ", but it answers: "
+                            + ", but the call failed: "
                             + (detail == null ? e.getStatus().getCode().name() : detail),
                     e);
         }

@@ -90,8 +90,8 @@ final class CoreProcess {
             throw new DriverException(
                     "Expected the VPN core at "
                             + binary
-                            + ", but there is no such program. Install Xray-core, or say where it"
-                            + " is.");
+                            + ", but there is no such program. Install Xray-core, or specify its"
+                            + " path.");
         }
         try {
             stop();

@@ -27,18 +27,21 @@ final class Cutter {
                 case ENDED, GONE -> {}
                 case UNSUPPORTED ->
                         warn(
-                                "This node's kernel cannot end single connections: a user who is"
-                                    + " cut off stays connected until the connection ends. Use a"
-                                    + " kernel with CONFIG_INET_DIAG_DESTROY.");
+                                "This node's kernel cannot close individual connections, so blocked"
+                                        + " users keep their open connections. Use a kernel with"
+                                        + " CONFIG_INET_DIAG_DESTROY.");
                 case FORBIDDEN ->
                         warn(
-                                "Covey may not end single connections on this node: a user who is"
-                                        + " cut off stays connected until the connection ends. Run"
-                                        + " it as root or with CAP_NET_ADMIN.");
+                                "Covey lacks permission to close individual connections on this"
+                                    + " node, so blocked users keep their open connections. Run it"
+                                    + " as root or with CAP_NET_ADMIN.");
             }
         } catch (IOException e) {
-            LOG.error("a connection cannot be ended", e);
-            warn("Covey cannot end single connections on this node (" + e.getMessage() + ").");
+            LOG.error("cannot close a connection", e);
+            warn(
+                    "Covey cannot close individual connections on this node ("
+                            + e.getMessage()
+                            + ").");
         }
     }
 
@@ -47,7 +50,7 @@ final class Cutter {
         try {
             return sockets.on(port);
         } catch (IOException e) {
-            LOG.warn("connections cannot be listed", e);
+            LOG.warn("cannot list connections", e);
             return List.of();
         }
     }

@@ -86,7 +86,7 @@ final class EventSocket implements AutoCloseable {
                     executor.execute(() -> serve(channel));
                 }
             } catch (IOException e) {
-                LOG.debug("no connection was taken", e);
+                LOG.debug("cannot accept a connection", e);
                 Tasks.pause(AFTER_FAILURE); // without file handles it would fail again at once
             }
         }
@@ -103,7 +103,7 @@ final class EventSocket implements AutoCloseable {
                 body = post(in);
             }
         } catch (IOException | NumberFormatException e) {
-            LOG.debug("an event connection ends", e);
+            LOG.debug("an event connection closed", e);
         } finally {
             open.remove(channel);
         }
@@ -143,7 +143,7 @@ final class EventSocket implements AutoCloseable {
                 return null;
             }
             if (line.length() >= MOST_LINE) {
-                throw new IOException("a long header line");
+                throw new IOException("header line too long");
             }
             line.append((char) c);
         }
@@ -163,7 +163,7 @@ final class EventSocket implements AutoCloseable {
                 sink.opened(flow, new Connections.Owner(Long.parseLong(email), tag.get().id()));
             }
         } catch (ProblemException | IOException e) {
-            LOG.warn("the core reported a connection in a way that is not understood");
+            LOG.warn("cannot parse a connection event from the core");
         }
     }
 
@@ -171,7 +171,7 @@ final class EventSocket implements AutoCloseable {
     private static InetSocketAddress address(String text) throws IOException {
         Endpoint endpoint = Endpoint.parse("address", text, 0);
         if (!endpoint.host().matches("[0-9a-fA-F.:]+")) {
-            throw new IOException("no address");
+            throw new IOException("not an IP address");
         }
         return new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
     }

@@ -49,18 +49,17 @@ final class Hunter {
                     }
                 }
             }
-            LOG.info("user {} is cut off by {} connections more", user, quarry.size());
+            LOG.info("user {}: closing {} untracked connections", user, quarry.size());
             cutter.cut(quarry);
             return shared.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
                             "User "
                                     + user
-                                    + " is cut off but may keep an old connection: others are"
-                                    + " online at the same address, and none of them is"
-                                    + " disturbed.");
+                                    + " is blocked but may keep an old connection, because closing"
+                                    + " it could disconnect other users at the same address.");
         } catch (DriverException e) {
-            LOG.warn("user {} cannot be looked for", user, e);
+            LOG.warn("cannot find the connections of user {}", user, e);
             return Optional.empty();
         }
     }
@@ -79,7 +78,7 @@ final class Hunter {
             try {
                 addresses.add(InetAddress.getByName(text));
             } catch (UnknownHostException e) {
-                throw new DriverException("The VPN core names an address that is none.", e);
+                throw new DriverException("The VPN core reported an invalid address.", e);
             }
         }
         return addresses;

@@ -125,7 +125,8 @@ final class Supervisor {
 
     private void died(Link dead, long now) {
         problem =
-                "The VPN core ended and is started anew. Its last words: " + processes.lastWords();
+                "The VPN core exited and is being restarted. Last log line: "
+                        + processes.lastWords();
         LOG.warn(problem);
         dead.api().close();
         link = null;
@@ -157,7 +158,7 @@ final class Supervisor {
             throw e;
         }
         var _ = core.process().onExit().thenRun(() -> listener.run());
-        LOG.info("the VPN core {}", found.isPresent() ? "goes on" : "is started");
+        LOG.info("the VPN core {}", found.isPresent() ? "was adopted" : "was started");
         return new Link(core, api, now);
     }
 
@@ -166,7 +167,8 @@ final class Supervisor {
         while (!api.answers()) {
             if (!core.alive().getAsBoolean()) {
                 throw new DriverException(
-                        "The VPN core ended at once. Its last words: " + processes.lastWords());
+                        "The VPN core exited during startup. Last log line: "
+                                + processes.lastWords());
             }
             if (clock.since(begun).compareTo(READY_WITHIN) > 0
                     || Thread.currentThread().isInterrupted()) {

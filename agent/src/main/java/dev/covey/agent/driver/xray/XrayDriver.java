@@ -107,7 +107,7 @@ public final class XrayDriver implements VpnDriver {
         return inbound.protocol().equals(PROTOCOL)
                 ? Optional.empty()
                 : Optional.of(
-                        "Expected a protocol that this node's core speaks ("
+                        "Expected a protocol that this node's core supports ("
                                 + PROTOCOL
                                 + "), but it is '"
                                 + inbound.protocol()
@@ -218,7 +218,7 @@ public final class XrayDriver implements VpnDriver {
             throw new DriverException(
                     "Expected to listen on port "
                             + port
-                            + ", but it cannot be had ("
+                            + ", but it is unavailable ("
                             + e.getMessage()
                             + "). Free it, or choose another port for the inbound.",
                     e);
@@ -291,9 +291,9 @@ public final class XrayDriver implements VpnDriver {
             restartIfStale(link);
             return Optional.of(reading);
         } catch (DriverException e) {
-            LOG.warn("the core's counters cannot be read: {}", e.getMessage());
+            LOG.warn("cannot read the core's counters: {}", e.getMessage());
             if (++failedReadings >= MOST_FAILED_READINGS) {
-                LOG.error("the core does not answer: it is ended");
+                LOG.error("the core is not responding; killing it");
                 supervisor.kill(link);
             }
             return Optional.empty();
@@ -374,7 +374,7 @@ public final class XrayDriver implements VpnDriver {
                 events.close();
             }
         } catch (IOException e) {
-            LOG.debug("the event socket does not close", e);
+            LOG.debug("cannot close the event socket", e);
         }
     }
 
@@ -386,6 +386,6 @@ public final class XrayDriver implements VpnDriver {
         return supervisor
                 .living()
                 .map(Supervisor.Link::api)
-                .orElseThrow(() -> new DriverException("The VPN core does not run."));
+                .orElseThrow(() -> new DriverException("The VPN core is not running."));
     }
 }

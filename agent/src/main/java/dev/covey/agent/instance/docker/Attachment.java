@@ -44,11 +44,11 @@ final class Attachment implements AutoCloseable {
         String status = line();
         if (!status.matches("HTTP/1\\.1 (101|200).*")) {
             close();
-            throw new IOException("it answers: " + status);
+            throw new IOException("the engine responded with " + status);
         }
         for (int lines = 0; !line().isEmpty(); lines++) {
             if (lines == MOST_LINES) {
-                throw new IOException("its answer has no end");
+                throw new IOException("the engine sent too many header lines");
             }
         }
     }
@@ -57,7 +57,7 @@ final class Attachment implements AutoCloseable {
         StringBuilder line = new StringBuilder();
         for (int next = said.read(); next != '\n'; next = said.read()) {
             if (next < 0 || line.length() == LONGEST_LINE) {
-                throw new EOFException("it hangs up");
+                throw new EOFException("the engine closed the connection");
             }
             line.append((char) next);
         }
@@ -87,7 +87,7 @@ final class Attachment implements AutoCloseable {
             for (int left = said.readInt(); left > 0; ) {
                 byte[] some = said.readNBytes(Math.min(left, LARGEST_PIECE));
                 if (some.length == 0) {
-                    throw new EOFException("it breaks off");
+                    throw new EOFException("the output ended unexpectedly");
                 }
                 left -= some.length;
                 if (kind == ERRORS) {

@@ -85,8 +85,8 @@ record Bridges(String node, Names names, Programs programs) {
                     && !gateway.isEmpty()
                     && !new Gateway(InetAddress.getByName(gateway), programs).hold()) {
                 LOG.warn(
-                        "Instances may lose connections when others start: no address could be set"
-                                + " for the bridge at {}. Install the package iproute2.",
+                        "Instances may lose connections when others start: cannot set the MAC"
+                                + " address of the bridge at {}. Install the iproute2 package.",
                         gateway);
             }
         }

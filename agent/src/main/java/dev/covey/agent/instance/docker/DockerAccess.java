@@ -65,7 +65,7 @@ final class DockerAccess implements AutoCloseable {
     }
 
     private static EngineException failed(String what, String why, Exception cause) {
-        return new EngineException("Expected %s, but: %s.".formatted(what, why), cause);
+        return new EngineException("Failed %s: %s.".formatted(what, why), cause);
     }
 
     private synchronized DockerClient client() throws IOException {

@@ -33,7 +33,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
     @Override
     public void readLog(String instance, ReadLog what, Output out) throws EngineException {
         access.ask(
-                "to read its log",
+                "to read the instance's log",
                 docker -> {
                     // What is not there is told before anything has begun.
                     try {
@@ -71,7 +71,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
     @Override
     public int run(String instance, RunCommand what, Input in, Output out) throws EngineException {
         return access.ask(
-                "to run a command in it",
+                "to run a command in the instance",
                 docker -> {
                     String id = made(docker, instance, what);
                     CountDownLatch ended = new CountDownLatch(1);
@@ -95,7 +95,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
     @Override
     public void save(String instance, OutputStream to) throws EngineException {
         access.ask(
-                "to take a snapshot of it",
+                "to take a snapshot of the instance",
                 docker -> {
                     String image =
                             docker.commitCmd(DockerAccess.name(instance)).withPause(true).exec();
@@ -112,7 +112,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
     public void pull(Pull what, OutputStream to) throws EngineException {
         String reference = what.getReference();
         access.ask(
-                "to get " + reference,
+                "to pull " + reference,
                 docker -> {
                     Optional<String> before = id(docker, reference);
                     PullImageCmd pull = docker.pullImageCmd(reference);
@@ -125,7 +125,10 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
                     pull.exec(new Pulling()).await();
                     String image =
                             id(docker, reference)
-                                    .orElseThrow(() -> new IOException("it did not come"));
+                                    .orElseThrow(
+                                            () ->
+                                                    new IOException(
+                                                            "the image is missing after the pull"));
                     try (InputStream content = docker.saveImageCmd(image).exec()) {
                         content.transferTo(to);
                     } finally {

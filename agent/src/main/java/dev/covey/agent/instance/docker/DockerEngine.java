@@ -122,7 +122,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     @Override
     public Map<String, Long> written() throws EngineException {
         return access.ask(
-                "to count what containers have written",
+                "to measure the disk usage of containers",
                 docker -> {
                     Map<String, Long> all = new HashMap<>();
                     for (var each :
@@ -152,7 +152,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     @Override
     public boolean hasImage(String digest) throws EngineException {
         return access.ask(
-                "to look for an image",
+                "to look up an image",
                 docker -> {
                     try {
                         docker.inspectImageCmd(image(digest)).exec();
@@ -170,7 +170,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     @Override
     public void load(String digest, String layout, Path content) throws EngineException {
         access.ask(
-                "to take in the image",
+                "to import the image",
                 docker -> {
                     try (InputStream in =
                             layout.equals("root")
@@ -186,7 +186,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
         String said = docker.loadImageAsyncCmd(in).exec(new LoadImageCallback()).awaitMessage();
         Matcher loaded = LOADED.matcher(said);
         if (!loaded.find()) {
-            throw new IOException("it has no image in it: " + said.strip());
+            throw new IOException("the archive contains no image: " + said.strip());
         }
         return loaded.group(1);
     }
@@ -203,7 +203,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                                 ExposedPort.tcp(port.getInside()))));
         HostConfig limits = ContainerLimits.of(instance).withPortBindings(bindings);
         access.ask(
-                "to make the container",
+                "to create the container",
                 docker -> {
                     var make =
                             docker.createContainerCmd(image(instance.getImage()))
@@ -244,7 +244,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
         return said == null ? List.of() : List.of(said);
     }
 
-    /** A container that cannot be given its files is none: the next attempt makes it anew. */
+    /** A container that cannot be given its files is none: the next attempt makes it again. */
     private static void dress(DockerClient docker, InstanceItem instance) throws IOException {
         Outfit outfit = new Outfit(instance);
         if (outfit.isEmpty()) {

@@ -102,7 +102,7 @@ final class EngineSocket {
                                 () ->
                                         new EngineException(
                                                 "This worker has neither Podman nor Docker. Install"
-                                                        + " the package podman."));
+                                                        + " the podman package."));
         try {
             Files.deleteIfExists(own);
             Path log = own.resolveSibling("podman.log");
@@ -120,13 +120,13 @@ final class EngineSocket {
                 if (failed || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
                     running.destroy();
                     throw new EngineException(
-                            "Podman's service does not start: see " + log + " and the journal.");
+                            "The Podman service failed to start. See " + log + " and the journal.");
                 }
                 Tasks.pause(LOOK);
             }
             return uri(own);
         } catch (IOException e) {
-            throw new EngineException("Podman's service does not start: " + e.getMessage(), e);
+            throw new EngineException("The Podman service failed to start: " + e.getMessage(), e);
         }
     }
 

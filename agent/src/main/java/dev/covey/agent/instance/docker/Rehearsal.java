@@ -52,7 +52,7 @@ public final class Rehearsal {
             tasks.execute(() -> answer(server));
             return engine.containers().size();
         } catch (IOException | EngineException e) {
-            LOG.debug("Java loads what containers need later", e);
+            LOG.debug("cannot preload the Docker client's classes", e);
             return 0;
         } finally {
             delete(socket);
@@ -64,11 +64,11 @@ public final class Rehearsal {
             byte[] question = new byte[8192];
             ByteBuffer rest = ByteBuffer.wrap(question);
             while (asking.read(rest) > 0 && !isWhole(question, rest.position())) {
-                LOG.trace("the question goes on");
+                LOG.trace("reading more of the request");
             }
             asking.write(ByteBuffer.wrap(ANSWER.getBytes(StandardCharsets.US_ASCII)));
         } catch (IOException e) {
-            LOG.debug("nobody asked", e);
+            LOG.debug("the stub engine received no request", e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class Rehearsal {
         try {
             Files.deleteIfExists(socket);
         } catch (IOException e) {
-            LOG.debug("the socket stays", e);
+            LOG.debug("cannot delete the socket", e);
         }
     }
 }

@@ -157,7 +157,7 @@ public final class WireGuard implements Tunnels {
         } catch (NoSuchFileException e) {
             // The bridge has just gone.
         } catch (IOException e) {
-            throw new TunnelException("Expected to set %s, but: %s.".formatted(setting, e), e);
+            throw new TunnelException("Cannot set %s: %s.".formatted(setting, e), e);
         }
     }
 }

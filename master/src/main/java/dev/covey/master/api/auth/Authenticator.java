@@ -103,7 +103,7 @@ public final class Authenticator {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "csrf",
-                            "Expected the session's token in the header "
+                            "Expected the session's CSRF token in the header "
                                     + Cookies.CSRF_HEADER
                                     + ". Read it from /v1/session."));
         }

@@ -91,7 +91,7 @@ public final class Forwarded {
             throw new ProblemException(
                     new Problem.Forbidden(
                             NOT_A_MASTER,
-                            "Expected a master's client certificate beside this header."));
+                            "Expected a master's client certificate with this header."));
         }
     }
 

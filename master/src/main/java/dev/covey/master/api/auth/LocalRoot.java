@@ -11,7 +11,7 @@ import java.util.Optional;
  * Root on this master, who needs no login: it proves itself with a token from a file that only root
  * can read, over loopback or, where this master listens at one address only, from that address.
  *
- * @param token made anew at each start
+ * @param token made again at each start
  * @param node this master's name
  * @param listen where this master listens
  */

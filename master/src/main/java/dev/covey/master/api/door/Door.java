@@ -142,7 +142,7 @@ public final class Door implements Function<Request, Response> {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "password_change_required",
-                            "Expected the given password to be replaced first. POST"
+                            "Expected the temporary password to be changed first. Use POST"
                                     + " /v1/session:password."));
         }
         if (access == Access.ADMIN && !caller.isAdmin()) {
@@ -151,7 +151,7 @@ public final class Door implements Function<Request, Response> {
                             "viewer",
                             "Expected the role admin, but "
                                     + caller.actor().name()
-                                    + " may only look."));
+                                    + " has read-only access."));
         }
         return Optional.of(caller);
     }
@@ -167,7 +167,7 @@ public final class Door implements Function<Request, Response> {
     private static ProblemException unknown() {
         return new ProblemException(
                 new Problem.Unauthenticated(
-                        "Expected a token or a session, but there is none that is valid. Log in."));
+                        "Expected a valid token or session, but found none. Log in."));
     }
 
     /** A subscription's path holds its secret. */

@@ -139,7 +139,7 @@ public final class MasterForwarder implements Forwarder {
                 | HttpConnectTimeoutException
                 | SSLHandshakeException
                 | UnknownHostException e) {
-            LOG.debug("the active master at {} is not reached: {}", active.get(), e.toString());
+            LOG.debug("the active master at {} is unreachable: {}", active.get(), e.toString());
             return Optional.empty(); // nothing was sent
         } catch (IOException e) {
             return lost(call);

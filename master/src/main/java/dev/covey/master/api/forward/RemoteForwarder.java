@@ -138,13 +138,13 @@ public final class RemoteForwarder implements Abroad {
     private static ProblemException strange(Resource<?, ?> cluster, int status) {
         String why =
                 status == 401
-                        ? "it no longer takes the token. Make one there, delete the cluster here"
-                                + " and link it again."
-                        : "it answers with HTTP status " + status + " and something else.";
+                        ? "it no longer accepts the token. Create a new token there, then delete"
+                                + " the cluster here and link it again."
+                        : "it returned HTTP status " + status + " with unexpected content.";
         return new ProblemException(
                 new Problem.Failed(
                         "link_refused",
-                        "Expected an answer of cluster '%s', but %s"
+                        "Expected a response from cluster '%s', but %s"
                                 .formatted(cluster.name(), why)));
     }
 }

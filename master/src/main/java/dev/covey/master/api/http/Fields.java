@@ -44,7 +44,7 @@ public final class Fields {
 
     /** A text, if it is there. */
     public Optional<String> optionalText(String name) {
-        return value(name).map(v -> checked(v, v.isString(), name, "a text").stringValue());
+        return value(name).map(v -> checked(v, v.isString(), name, "a string").stringValue());
     }
 
     /** A whole number, if it is there. */
@@ -101,7 +101,7 @@ public final class Fields {
         for (Map.Entry<String, JsonNode> entry :
                 value(name).map(v -> object(name, v).properties()).orElse(Set.of())) {
             JsonNode v = entry.getValue();
-            checked(v, v.isString() || v.isNull(), name, "an object of texts");
+            checked(v, v.isString() || v.isNull(), name, "an object of strings");
             changes.put(
                     entry.getKey(), v.isNull() ? Optional.empty() : Optional.of(v.stringValue()));
         }
@@ -157,7 +157,7 @@ public final class Fields {
         bounded(name, list);
         List<String> texts = new ArrayList<>();
         for (JsonNode item : list) {
-            texts.add(checked(item, item.isString(), name, "a list of texts").stringValue());
+            texts.add(checked(item, item.isString(), name, "a list of strings").stringValue());
         }
         return texts;
     }

@@ -42,7 +42,7 @@ public final class Problems {
         details.put("title", title(500));
         details.put("status", 500);
         details.put("code", "internal");
-        details.put("detail", "The server made a mistake; its log says more.");
+        details.put("detail", "Internal server error. See the server's log for details.");
         return Response.of(500, TYPE, Json.bytes(details));
     }
 
@@ -111,20 +111,20 @@ public final class Problems {
     private static String title(int status) {
         return switch (status) {
             case 400 -> "Bad request";
-            case 401 -> "Who are you?";
-            case 403 -> "Not allowed";
+            case 401 -> "Unauthorized";
+            case 403 -> "Forbidden";
             case 404 -> "Not found";
             case 405 -> "Method not allowed";
             case 409 -> "Conflict";
-            case 412 -> "It has changed";
-            case 413 -> "Too large";
+            case 412 -> "Precondition failed";
+            case 413 -> "Content too large";
             case 415 -> "Unsupported media type";
             case 423 -> "Locked";
-            case 429 -> "Too many";
-            case 502 -> "The outside failed";
+            case 429 -> "Too many requests";
+            case 502 -> "Bad gateway";
             case 503 -> "Unavailable";
             case 504 -> "Outcome unknown";
-            case 507 -> "No room";
+            case 507 -> "Insufficient storage";
             default -> "Error";
         };
     }

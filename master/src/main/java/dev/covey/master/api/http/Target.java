@@ -82,7 +82,7 @@ public record Target(
             String name = decode(equals < 0 ? pair : pair.substring(0, equals), true);
             String value = equals < 0 ? "true" : decode(pair.substring(equals + 1), true);
             if (parameters.put(name, value) != null || parameters.size() > MOST_PARAMETERS) {
-                throw bad("Expected each query parameter once, and few of them.");
+                throw bad("Expected at most 32 query parameters, without duplicates.");
             }
         }
         return parameters;

@@ -34,7 +34,7 @@ public final class Document {
                 Endpoint.reads(
                         "/v1/openapi.json",
                         Access.PUBLIC,
-                        Doc.reads("system", "This document.", "application/json"),
+                        Doc.reads("system", "Returns this OpenAPI document.", "application/json"),
                         call -> Response.of(200, "application/json", written[0]));
         all.add(self);
         written[0] = Json.bytes(of(all));
@@ -50,11 +50,12 @@ public final class Document {
                 .put("version", "1")
                 .put(
                         "description",
-                        "Everything below /v1/clusters/self is also below /v1/clusters/{name}/{id};"
-                            + " the id decides. Errors are problem details (RFC 9457) with a stable"
-                            + " code. ETag and If-Match carry revisions. Request-Id makes a write"
-                            + " repeatable once. Lists with ?watch=true are streams of server-sent"
-                            + " events, resumable with Last-Event-ID. Reads without quorum carry"
+                        "Every path under /v1/clusters/self is also available under"
+                            + " /v1/clusters/{name}/{id}, where the id selects the cluster. Errors"
+                            + " are problem details (RFC 9457) with a stable code. ETag and"
+                            + " If-Match carry revisions. Request-Id makes a write safe to retry."
+                            + " Lists with ?watch=true are streams of server-sent events, resumable"
+                            + " with Last-Event-ID. Reads without quorum carry"
                             + " Covey-Stale-Seconds.");
         ObjectNode paths = document.putObject("paths");
         endpoints.forEach(endpoint -> path(paths, endpoint, endpoint.route().template(), ""));

@@ -105,8 +105,8 @@ public final class Reader {
         if (!allowed || (least.isPresent() && least.getAsLong() > stale.view().revision())) {
             throw new ProblemException(
                     new Problem.Unavailable(
-                            "Expected an answer that is up to date, but no majority of the masters"
-                                    + " answers. Try again, or allow a stale one.",
+                            "Expected an up-to-date read, but a majority of the masters is"
+                                    + " unreachable. Try again, or allow stale reads.",
                             AFTER_FAILURE));
         }
         return stale(stale);
@@ -120,7 +120,7 @@ public final class Reader {
                             + LEAST
                             + " to be at most "
                             + resources.view().revision()
-                            + ", which is the newest.");
+                            + ", the latest revision.");
         }
     }
 }

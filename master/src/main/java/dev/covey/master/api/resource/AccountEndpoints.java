@@ -66,26 +66,26 @@ public final class AccountEndpoints {
                         Access.ADMIN,
                         Doc.makes(
                                 ADMINS_TAG,
-                                "Makes an administrator.",
+                                "Creates an administrator.",
                                 "NewAdmin",
                                 "AdminWithSecret"),
                         this::createAdmin),
                 Endpoint.reads(
                         ADMIN,
                         Access.ADMIN,
-                        Doc.reads(ADMINS_TAG, "One administrator.", "Admin"),
+                        Doc.reads(ADMINS_TAG, "Returns an administrator.", "Admin"),
                         this::getAdmin),
                 Endpoint.writes(
                         Method.PATCH,
                         ADMIN,
                         Access.ADMIN,
-                        Doc.takes(ADMINS_TAG, "Changes an administrator.", "AdminInput", "Admin"),
+                        Doc.takes(ADMINS_TAG, "Updates an administrator.", "AdminInput", "Admin"),
                         this::changeAdmin),
                 Endpoint.writes(
                         Method.DELETE,
                         ADMIN,
                         Access.ADMIN,
-                        Doc.does(ADMINS_TAG, "Deletes an administrator; the sessions end."),
+                        Doc.does(ADMINS_TAG, "Deletes an administrator and closes their sessions."),
                         call ->
                                 desk.finish(
                                         call,
@@ -94,7 +94,11 @@ public final class AccountEndpoints {
                         Method.POST,
                         ADMIN + ":reset",
                         Access.ADMIN,
-                        Doc.takes(ADMINS_TAG, "Gives a new password.", "", "AdminWithSecret"),
+                        Doc.takes(
+                                ADMINS_TAG,
+                                "Resets an administrator's password.",
+                                "",
+                                "AdminWithSecret"),
                         this::reset));
     }
 
@@ -109,18 +113,19 @@ public final class AccountEndpoints {
                         Method.POST,
                         TOKENS,
                         Access.ADMIN,
-                        Doc.makes(TOKENS_TAG, "Makes a token.", "NewToken", "TokenWithSecret"),
+                        Doc.makes(
+                                TOKENS_TAG, "Creates an API token.", "NewToken", "TokenWithSecret"),
                         this::createToken),
                 Endpoint.writes(
                         Method.DELETE,
                         TOKENS + "/{token}",
                         Access.ADMIN,
-                        Doc.does(TOKENS_TAG, "Deletes a token, which stops working."),
+                        Doc.does(TOKENS_TAG, "Revokes and deletes an API token."),
                         call -> desk.finish(call, new DeleteToken(call.variable("token")))),
                 Endpoint.reads(
                         "/v1/audit",
                         Access.ADMIN,
-                        Doc.reads("audit", "Who did what, newest first.", "AuditList"),
+                        Doc.reads("audit", "Lists audit log entries, newest first.", "AuditList"),
                         call -> lists.of(call, Kind.AUDIT)));
     }
 

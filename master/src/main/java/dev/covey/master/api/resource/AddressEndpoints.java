@@ -61,39 +61,39 @@ public final class AddressEndpoints {
         return List.of(
                 sets(
                         "/virtual-ip",
-                        "Has the active master hold an address, whichever it is.",
+                        "Sets the virtual IP that the active master holds.",
                         "VirtualIpInput",
                         this::virtualIp),
                 deletes(
                         "/virtual-ip",
-                        "The active master gives the address up.",
+                        "Removes the virtual IP.",
                         was -> was.withVirtualIp(Optional.empty())),
                 sets(
                         "/dns-name",
-                        "Keeps the addresses of a name in a DNS server to those of the masters.",
+                        "Keeps a name on an external DNS server pointed at the masters.",
                         "DnsNameInput",
                         this::dnsName),
                 deletes(
                         "/dns-name",
-                        "Keeps the name up to date no longer. Its records stay as they are.",
+                        "Stops updating the DNS name. Existing records are kept.",
                         was -> was.withDnsName(Optional.empty())),
                 sets(
                         "/balancer",
-                        "Says where a load balancer in front of the masters is reached.",
+                        "Sets the address of a load balancer in front of the masters.",
                         "BalancerInput",
                         AddressEndpoints::balancer),
                 deletes(
                         "/balancer",
-                        "There is no load balancer in front of the masters any more.",
+                        "Removes the load balancer's address.",
                         was -> was.withBalancer(Optional.empty())),
                 sets(
                         "/dns-zone",
-                        "Has every master answer DNS questions about a zone of the cluster's own.",
+                        "Sets the DNS zone that every master serves.",
                         "DnsZoneInput",
                         this::zone),
                 deletes(
                         "/dns-zone",
-                        "Masters answer DNS questions no longer.",
+                        "Stops serving the DNS zone.",
                         was -> was.withDnsZone(Optional.empty())));
     }
 

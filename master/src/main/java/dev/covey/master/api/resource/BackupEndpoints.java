@@ -49,7 +49,8 @@ public final class BackupEndpoints {
                         Access.VIEWER,
                         Doc.reads(
                                 TAG,
-                                "Where and when the cluster is saved, and what is there.",
+                                "Returns the backup destination, the schedule and the existing"
+                                        + " backups.",
                                 "Backups"),
                         this::show),
                 Endpoint.writes(
@@ -58,7 +59,7 @@ public final class BackupEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Says where and when the cluster is saved.",
+                                "Updates the backup destination and schedule.",
                                 "BackupsInput",
                                 "Cluster"),
                         this::change),
@@ -66,7 +67,7 @@ public final class BackupEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        new Doc(TAG, "Saves the cluster now.", "NewBackup", 202, "Operation"),
+                        new Doc(TAG, "Starts a backup.", "NewBackup", 202, "Operation"),
                         this::save));
     }
 

@@ -64,10 +64,7 @@ public final class CertificateEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(
-                                TAG,
-                                "The certificates of nodes, consoles and authorities.",
-                                "Certificates"),
+                        Doc.reads(TAG, "Lists node, console and CA certificates.", "Certificates"),
                         this::list),
                 Endpoint.writes(
                         Method.POST,
@@ -75,8 +72,7 @@ public final class CertificateEndpoints {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Replaces keys and certificates of nodes, or the authority, while"
-                                        + " all goes on.",
+                                "Rotates node keys and certificates, or the CA, without downtime.",
                                 "NewRotation",
                                 202,
                                 "Operation"),
@@ -87,8 +83,8 @@ public final class CertificateEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Has masters show a certificate that everybody trusts, and renews"
-                                        + " it.",
+                                "Enables a publicly trusted ACME certificate for the masters,"
+                                        + " renewed automatically.",
                                 "AcmeInput",
                                 "Cluster"),
                         this::choose),
@@ -96,7 +92,10 @@ public final class CertificateEndpoints {
                         Method.DELETE,
                         ALL + "/acme",
                         Access.ADMIN,
-                        Doc.does(TAG, "Masters show the cluster's own certificate again."),
+                        Doc.does(
+                                TAG,
+                                "Disables ACME. Masters serve the cluster's own certificate"
+                                        + " again."),
                         call ->
                                 desk.finish(
                                         call, new ChooseAcme(Optional.empty(), call.ifMatch()))));
@@ -111,13 +110,12 @@ public final class CertificateEndpoints {
                         time.instant());
         boolean agreed = fields.flag("agree").orElse(false);
         fields.end();
-        Check.that(agreed, "agree", "true: services issue nothing to who does not agree", false);
+        Check.that(agreed, "agree", "true, to accept the ACME service's terms", false);
         if (OrderRecord.of(desk.reader().local()).names().isEmpty()) {
             throw Expect.conflict(
                     "no_public_name",
-                    "Expected a master that has a name as its public address, but none does. Give"
-                            + " it one: 'covey node update NODE --public-address"
-                            + " vpn.example.org'.");
+                    "Expected a master with a DNS name as its public address, but none has one. Set"
+                        + " one with 'covey node update NODE --public-address vpn.example.org'.");
         }
         return desk.change(call, new ChooseAcme(Optional.of(settings), call.ifMatch()));
     }
@@ -140,7 +138,7 @@ public final class CertificateEndpoints {
         Check.that(
                 what == What.NODES || node.isEmpty(),
                 "node",
-                "absent: the authority is that of all nodes",
+                "absent, because all nodes share the CA",
                 node.orElse(""));
         String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
         String from = Fingerprint.of(authorities.get().current());

@@ -59,20 +59,27 @@ public final class CloudEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Adds a cloud, after a login there.", "NewCloud", "Cloud"),
+                        Doc.makes(
+                                TAG,
+                                "Adds a cloud after verifying its credentials.",
+                                "NewCloud",
+                                "Cloud"),
                         this::create),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One cloud.", "Cloud"), this::get),
+                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a cloud.", "Cloud"), this::get),
                 Endpoint.reads(
                         ONE + "/offer",
                         Access.ADMIN,
-                        Doc.reads(TAG, "What a cloud has to make clusters of.", "CloudOffer"),
+                        Doc.reads(
+                                TAG,
+                                "Lists the cloud's resources that elastic clusters can use.",
+                                "CloudOffer"),
                         this::offer),
                 Endpoint.writes(
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Forgets a cloud in which nothing is left."),
+                        Doc.does(TAG, "Removes a cloud that is no longer in use."),
                         call ->
                                 desk.finish(
                                         call,

@@ -50,19 +50,23 @@ public final class ClusterEndpoints {
                         Doc.reads(TAG, "Lists clusters.", "ClusterList"),
                         call -> lists.of(call, Kind.CLUSTER)),
                 Endpoint.live(
-                        SELF, Access.VIEWER, Doc.reads(TAG, "This cluster.", "Cluster"), this::get),
+                        SELF,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns this cluster.", "Cluster"),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         SELF,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Changes this cluster.", "ClusterInput", "Cluster"),
+                        Doc.takes(TAG, "Updates this cluster.", "ClusterInput", "Cluster"),
                         this::change),
                 Endpoint.live(
                         SELF + "/watch",
                         Access.VIEWER,
                         Doc.reads(
                                 TAG,
-                                "A stream of several kinds; ?kinds=nodes,users,metrics,….",
+                                "Watches several resource kinds in one stream, for example"
+                                        + " ?kinds=nodes,users,metrics.",
                                 "text/event-stream"),
                         this::watch));
     }
@@ -105,7 +109,7 @@ public final class ClusterEndpoints {
                         () ->
                                 new ProblemException(
                                         new Problem.Unavailable(
-                                                "Expected a cluster, but it is still being founded."
+                                                "Expected a cluster, but it is still being created."
                                                         + " Try again.",
                                                 java.time.Duration.ofSeconds(1))));
     }

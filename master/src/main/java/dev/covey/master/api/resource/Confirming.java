@@ -49,7 +49,7 @@ public final class Confirming {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Gives the code that an operation waits for.",
+                                "Confirms an operation with its code.",
                                 "OperationCode",
                                 "Operation"),
                         this::confirm),
@@ -58,8 +58,8 @@ public final class Confirming {
                         Access.ADMIN,
                         Doc.reads(
                                 TAG,
-                                "The code that an operation waits for; for root on the active"
-                                        + " master only.",
+                                "Returns an operation's confirmation code. Requires root on the"
+                                        + " active master.",
                                 "OperationCode"),
                         this::code));
     }
@@ -78,9 +78,9 @@ public final class Confirming {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "wrong_code",
-                            "Expected the code of operation '%s', but it is another. It may be"
+                            "Expected the code of operation '%s', but the code is wrong. You can"
                                             .formatted(now.name())
-                                    + " tried %d more times.".formatted(confirmation.triesLeft())));
+                                    + " try %d more times.".formatted(confirmation.triesLeft())));
         }
         return Desk.written(desk.show(desk.reading(call), now), call, done);
     }
@@ -94,8 +94,8 @@ public final class Confirming {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "root_only",
-                            "Expected root on the active master itself. Log in there; 'covey"
-                                    + " masters' says which it is."));
+                            "Expected root on the active master itself. Find it with 'covey"
+                                    + " masters' and log in there."));
         }
         Reading reading = desk.reading(call);
         Resource<OperationSpec, OperationStatus> operation =

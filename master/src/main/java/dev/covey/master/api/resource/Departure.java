@@ -50,17 +50,16 @@ record Departure(QuorumView group, Resources resources) {
         if (!after.quorate()) {
             throw Expect.conflict(
                     "quorum_unsafe",
-                    "Expected the masters that remain to go on without '%s', but only %d of %d"
+                    "Expected the remaining masters to have quorum without '%s', but only %d of %d"
                                     .formatted(node.name(), after.reached(), after.votes().size())
-                            + " answer. Bring the others back first.");
+                            + " are reachable. Bring the others back first.");
         }
         Price price = of(node);
         if (price.isLower() && !forced) {
             throw Expect.conflict(
                     "less_tolerant",
-                    ("Expected the cluster to survive as much without %s '%s', but it could"
-                                    + " lose %d more instead of %d. Add another master first, or"
-                                    + " use --force.")
+                    ("Expected the same fault tolerance without %s '%s', but the cluster could lose"
+                         + " %d more instead of %d. Add another master first, or use --force.")
                             .formatted(
                                     word(node.spec()), node.name(), price.after(), price.before()));
         }

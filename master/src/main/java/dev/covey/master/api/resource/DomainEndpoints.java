@@ -65,7 +65,7 @@ public final class DomainEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "The domains of an elastic cluster.", "DomainList"),
+                        Doc.reads(TAG, "Lists the domains of an elastic cluster.", "DomainList"),
                         this::list),
                 Endpoint.writes(
                         Method.POST,
@@ -73,8 +73,8 @@ public final class DomainEndpoints {
                         Access.ADMIN,
                         Doc.makes(
                                 TAG,
-                                "Has an elastic cluster reached by TLS under a name, with a"
-                                    + " certificate that you bring, or one from an ACME service.",
+                                "Adds a TLS domain to an elastic cluster, with your own certificate"
+                                        + " or one from an ACME service.",
                                 "NewDomain",
                                 "Domain"),
                         this::add),
@@ -82,7 +82,7 @@ public final class DomainEndpoints {
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Has it reached under that name no longer."),
+                        Doc.does(TAG, "Removes a domain from an elastic cluster."),
                         call ->
                                 desk.finish(
                                         call,
@@ -122,8 +122,7 @@ public final class DomainEndpoints {
         Check.that(
                 agreed != brought.isPresent(),
                 "agree",
-                "true for a certificate from an ACME service, to whose terms you agree; or a"
-                        + " certificate and its key",
+                "true to accept the ACME service's terms, or else a certificate and its key",
                 agreed ? "both" : "neither");
         DomainSpec domain =
                 new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);

@@ -206,12 +206,12 @@ public final class ElasticClusters {
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
         String entrance =
                 elastic.isAbroad()
-                        ? "Its stack in the cloud goes, with its address and its name."
+                        ? "Its cloud stack is deleted, including its address and DNS name."
                         : elastic.isFronted()
-                                ? "Port %d of the workers that led to them is free again."
+                                ? "Port %d is released on the workers that load-balance it."
                                 : "Users are served by the other workers of its route.";
         plan.putArray("effects")
-                .add("Its instances end, and what is on their disks is deleted.")
+                .add("Its instances are stopped and their disks are deleted.")
                 .add(entrance.formatted(elastic.entrance().port()));
         return plan;
     }

@@ -53,24 +53,27 @@ public final class FleetEndpoints {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Makes an elastic cluster (image), or shows one here that lives on"
-                                        + " other servers: one that is there (link), or a new one"
+                                "Creates an elastic cluster (image), links an existing cluster"
+                                        + " (link), or creates a cluster on a server over SSH"
                                         + " (server).",
                                 "NewCluster",
                                 202,
                                 "Operation"),
                         this::add),
                 Endpoint.live(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One cluster.", "Cluster"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns a cluster.", "Cluster"),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Changes an elastic cluster, or how a linked one is shown. 202 and"
-                                        + " an operation when instances are to be made of something"
-                                        + " else.",
+                                "Updates an elastic cluster, or the name and labels of a linked"
+                                    + " one. Returns 202 and an operation if the change starts a"
+                                    + " rollout.",
                                 "ClusterInput",
                                 "Cluster"),
                         this::change),
@@ -79,8 +82,8 @@ public final class FleetEndpoints {
                         Access.VIEWER,
                         new Doc(
                                 TAG,
-                                "How many instances an elastic cluster would have with a load that"
-                                        + " you make up, and other settings if you say some.",
+                                "Simulates autoscaling of an elastic cluster under a given load,"
+                                        + " optionally with different settings.",
                                 "NewSimulation",
                                 200,
                                 "Simulation"),
@@ -91,9 +94,9 @@ public final class FleetEndpoints {
                         Access.ADMIN,
                         Doc.does(
                                 TAG,
-                                "Deletes an elastic cluster with its instances; or lets go of a"
-                                    + " linked one, which goes on: its card stays, archived. With"
-                                    + " ?forget=true the card goes, too."),
+                                "Deletes an elastic cluster and its instances, or unlinks a linked"
+                                    + " cluster. An unlinked cluster keeps running and stays listed"
+                                    + " as archived, unless ?forget=true."),
                         this::delete));
     }
 
@@ -148,7 +151,7 @@ public final class FleetEndpoints {
     private Response simulate(Call call) {
         if (!isElastic(call)) {
             throw Expect.conflict(
-                    "not_elastic", "Expected an elastic cluster, but this one does not grow.");
+                    "not_elastic", "Expected an elastic cluster, but this cluster is not elastic.");
         }
         return elastic.simulate(call, desk.reader().local().need(Type.CLUSTER, id(call)));
     }
@@ -164,15 +167,16 @@ public final class FleetEndpoints {
                     .put("name", cluster.name());
         }
         ArrayNode effects = plan.putArray("effects");
-        effects.add(
-                "Its nodes go on, with their users and their own console; nothing is changed"
-                        + " there.");
+        effects.add("Its nodes, users and console keep running unchanged.");
         if (!archived) {
             effects.add(
-                    "This console forgets its token and shows it no longer. Delete the token there,"
-                            + " too, with 'covey token delete'.");
+                    "This console discards its token and disconnects from it. Also delete the token"
+                            + " on that cluster with 'covey token delete'.");
         }
-        effects.add(forget ? "Its card goes." : "Its card stays, archived.");
+        effects.add(
+                forget
+                        ? "It is removed from the cluster list."
+                        : "It stays in the cluster list as archived.");
         return plan;
     }
 

@@ -80,7 +80,11 @@ public final class ImageEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes an image; its content follows.", "NewImage", "Image"),
+                        Doc.makes(
+                                TAG,
+                                "Creates an image. Upload its content separately.",
+                                "NewImage",
+                                "Image"),
                         this::create),
                 Endpoint.writes(
                         Method.POST,
@@ -88,21 +92,24 @@ public final class ImageEndpoints {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Has a worker get an image from a registry.",
+                                "Pulls an image from a registry, using a worker.",
                                 "ImagePull",
                                 202,
                                 "Operation"),
                         this::pull),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One image.", "Image"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns an image.", "Image"),
+                        this::get),
                 Endpoint.writes(
                         Method.PUT,
                         ONE + "/content",
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Takes up to 256 KiB of the content, from byte ?offset on; without"
-                                        + " any it tells how much has arrived.",
+                                "Uploads up to 256 KiB of content at byte ?offset. An empty body"
+                                        + " returns the upload's progress.",
                                 BYTES,
                                 "ImageProgress"),
                         this::take),
@@ -110,7 +117,7 @@ public final class ImageEndpoints {
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Deletes an image that no instance is made from."),
+                        Doc.does(TAG, "Deletes an image that no instance uses."),
                         call ->
                                 desk.finish(
                                         call,
@@ -122,7 +129,11 @@ public final class ImageEndpoints {
                 Endpoint.reads(
                         "/v1/image-contents/{digest}",
                         Access.PUBLIC,
-                        Doc.reads(TAG, "Gives nodes 4 MiB of a content, from ?offset on.", BYTES),
+                        Doc.reads(
+                                TAG,
+                                "Downloads up to 4 MiB of image content from ?offset. For nodes"
+                                        + " only.",
+                                BYTES),
                         this::give));
     }
 
@@ -183,7 +194,7 @@ public final class ImageEndpoints {
             throw new ProblemException(
                     new Problem.Conflict(
                             "image_content",
-                            "Expected to keep this part of the image, but: %s. Import it again."
+                            "Expected to store this part of the image, but: %s. Import it again."
                                     .formatted(e.getMessage())));
         }
     }
@@ -208,7 +219,7 @@ public final class ImageEndpoints {
             throw new ProblemException(
                     new Problem.Failed(
                             "image_content",
-                            "Expected to read an image, but: %s. Look at this master's disk."
+                            "Expected to read an image, but: %s. Check this master's disk."
                                     .formatted(e.getMessage())));
         }
     }

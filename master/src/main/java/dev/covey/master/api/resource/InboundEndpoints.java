@@ -57,15 +57,18 @@ public final class InboundEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes an inbound on a worker.", "NewInbound", "Inbound"),
+                        Doc.makes(TAG, "Creates an inbound on a worker.", "NewInbound", "Inbound"),
                         this::create),
                 Endpoint.live(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One inbound.", "Inbound"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns an inbound.", "Inbound"),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Changes an inbound.", "InboundInput", "Inbound"),
+                        Doc.takes(TAG, "Updates an inbound.", "InboundInput", "Inbound"),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -129,7 +132,7 @@ public final class InboundEndpoints {
             case UNREACHABLE ->
                     throw Expect.conflict(
                             "masquerade_unreachable",
-                            "Expected site '%s' to answer this master, but it does not."
+                            "Expected site '%s' to be reachable from this master, but it is not."
                                             .formatted(site)
                                     + " Choose another site, or use force.");
         }

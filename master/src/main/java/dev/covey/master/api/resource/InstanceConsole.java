@@ -42,7 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What people do with an instance that runs: read its log, run commands in it, start it anew, make
+ * What people do with an instance that runs: read its log, run commands in it, start it again, make
  * an image of it. The active master passes on what its worker says.
  */
 public final class InstanceConsole {
@@ -92,13 +92,13 @@ public final class InstanceConsole {
                         Method.POST,
                         COMMANDS + "/{command}",
                         Access.ADMIN,
-                        new Doc(TAG, "Types into a command that runs.", "CommandInput", 204, ""),
+                        new Doc(TAG, "Sends input to a running command.", "CommandInput", 204, ""),
                         this::type),
                 Endpoint.writes(
                         Method.POST,
                         ONE + ":restart",
                         Access.ADMIN,
-                        Doc.does(TAG, "Stops an instance and starts it anew."),
+                        Doc.does(TAG, "Restarts an instance."),
                         this::restart),
                 Endpoint.writes(
                         Method.POST,
@@ -106,7 +106,7 @@ public final class InstanceConsole {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Makes an image of what is on its disk.",
+                                "Creates an image from an instance's disk.",
                                 "NewSnapshot",
                                 202,
                                 "Operation"),
@@ -187,7 +187,7 @@ public final class InstanceConsole {
             throw new ProblemException(
                     new Problem.Conflict(
                             "not_placed",
-                            "Instance '%s' is on no worker yet. See 'covey instance explain %s'."
+                            "Instance '%s' is not scheduled on a worker yet. See 'covey instance explain %s'."
                                     .formatted(instance.name(), instance.name())));
         }
         return errands.ask(node, errand.setInstance(instance.id()));
@@ -202,7 +202,12 @@ public final class InstanceConsole {
         Check.that(!command.isEmpty(), "command", "a program and its arguments", "");
         Check.most("command", command.size(), MOST_WORDS);
         command.forEach(
-                word -> Check.that(InstanceSpec.isText(word), "command", "short words", "another"));
+                word ->
+                        Check.that(
+                                InstanceSpec.isText(word),
+                                "command",
+                                "short arguments",
+                                "another"));
         RunCommand.Builder what = RunCommand.newBuilder().addAllCommand(command);
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));

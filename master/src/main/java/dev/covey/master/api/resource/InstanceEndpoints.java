@@ -68,10 +68,13 @@ public final class InstanceEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes an instance.", "NewInstance", "Instance"),
+                        Doc.makes(TAG, "Creates an instance.", "NewInstance", "Instance"),
                         this::create),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One instance.", "Instance"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns an instance.", "Instance"),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
@@ -86,7 +89,7 @@ public final class InstanceEndpoints {
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Deletes an instance with what is on its disk."),
+                        Doc.does(TAG, "Deletes an instance and its disk."),
                         call ->
                                 desk.finish(
                                         call,

@@ -62,7 +62,11 @@ public final class JoinEndpoint {
                         Method.POST,
                         "/v1/join",
                         Access.PUBLIC,
-                        Doc.takes(TAG, "Lets a machine in with a join string.", "Join", "Joined"),
+                        Doc.takes(
+                                TAG,
+                                "Joins a machine to the cluster with a join string.",
+                                "Join",
+                                "Joined"),
                         this::join),
                 Endpoint.writes(
                         Method.POST,
@@ -70,7 +74,7 @@ public final class JoinEndpoint {
                         Access.PUBLIC,
                         Doc.takes(
                                 TAG,
-                                "Says what stands in the way of joining; lets nobody in.",
+                                "Reports what would prevent a join, without joining.",
                                 "Join",
                                 "JoinCheck"),
                         this::check),
@@ -79,8 +83,8 @@ public final class JoinEndpoint {
                         Access.PUBLIC,
                         Doc.takes(
                                 TAG,
-                                "Has this master dial the machine where it will be dialled as a"
-                                        + " master.",
+                                "Checks that this master can reach the ports of a joining master or"
+                                        + " witness.",
                                 "Join",
                                 "JoinDialled"),
                         this::dial));
@@ -119,7 +123,8 @@ public final class JoinEndpoint {
         Resources resources = desk.reader().local();
         var node = resources.need(Type.NODE, done.key().id());
         if (!node.spec().keyPin().equals(wish.join().joiner().keyPin())) {
-            throw Expect.conflict("already_done", "This request id has let another machine in.");
+            throw Expect.conflict(
+                    "already_done", "This request id was already used to join another machine.");
         }
         ObjectNode answer = enrolment.papers(resources, node, wish.signing());
         return Desk.written(Response.json(answer), call, done);

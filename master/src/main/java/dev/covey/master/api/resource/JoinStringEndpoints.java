@@ -55,7 +55,7 @@ public final class JoinStringEndpoints {
                         Access.ADMIN,
                         Doc.makes(
                                 TAG,
-                                "Makes a join string, shown this once.",
+                                "Creates a join string. It is shown only once.",
                                 "NewJoinString",
                                 "JoinStringWithSecret"),
                         this::create),
@@ -67,8 +67,8 @@ public final class JoinStringEndpoints {
                         call ->
                                 desk.finish(
                                         call, new DeleteJoinString(call.variable("joinString")))),
-                decides(":approve", "Lets a machine in that waits.", true),
-                decides(":reject", "Refuses a machine that waits.", false));
+                decides(":approve", "Approves a pending join request.", true),
+                decides(":reject", "Rejects a pending join request.", false));
     }
 
     private Endpoint decides(String verb, String summary, boolean approved) {
@@ -105,8 +105,8 @@ public final class JoinStringEndpoints {
         if (done.secret().isEmpty()) {
             throw Expect.conflict(
                     "already_done",
-                    "Expected a new request id, but this one has made a join string before, and its"
-                            + " secret was shown then. Make another one.");
+                    "Expected a new request id, but this one already created a join string, and its"
+                            + " secret is shown only once. Create another one.");
         }
         Resources resources = desk.reader().local();
         var string = resources.need(Type.JOIN_STRING, done.key().id());

@@ -42,7 +42,9 @@ public final class LeaveEndpoint {
                         Method.POST,
                         "/v1/leave",
                         Access.PUBLIC,
-                        Doc.does("join", "Takes out the node that shows its certificate."),
+                        Doc.does(
+                                "join",
+                                "Removes the calling node, identified by its client certificate."),
                         this::leave));
     }
 
@@ -50,7 +52,8 @@ public final class LeaveEndpoint {
         if (Forwarded.is(call.request())) {
             throw new ProblemException(
                     new Problem.Unavailable(
-                            "Expected to be the active master, but another one is. Ask that one.",
+                            "Expected this master to be active, but another one is. Send the"
+                                    + " request to the active master.",
                             Duration.ofSeconds(1)));
         }
         Resource<NodeSpec, NodeStatus> node =

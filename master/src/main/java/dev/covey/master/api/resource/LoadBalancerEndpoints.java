@@ -38,7 +38,7 @@ public final class LoadBalancerEndpoints {
                 Endpoint.reads(
                         ALL + "/{balancer}",
                         Access.VIEWER,
-                        Doc.reads(TAG, "One load balancer.", "LoadBalancer"),
+                        Doc.reads(TAG, "Returns a load balancer.", "LoadBalancer"),
                         this::get));
     }
 

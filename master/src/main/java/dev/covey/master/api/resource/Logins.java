@@ -85,8 +85,8 @@ public final class Logins {
             throttle.failed(key, network);
             throw new ProblemException(
                     new Problem.Unauthenticated(
-                            "Expected the name and password of an administrator, but they do not"
-                                    + " fit."));
+                            "Expected an administrator's name and password, but they do not"
+                                    + " match."));
         }
         throttle.succeeded(key, network);
         return admin.orElseThrow();

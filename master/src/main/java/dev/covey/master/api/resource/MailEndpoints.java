@@ -54,8 +54,8 @@ public final class MailEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Says how codes and alarms are mailed, and to whom. A password that"
-                                        + " is left out stays while server and user do.",
+                                "Configures email for confirmation codes and alarms. An omitted"
+                                        + " password is kept if the server and user are unchanged.",
                                 "MailInput",
                                 "Cluster"),
                         call -> desk.change(call, set(call, Optional.of(input(call))))),
@@ -63,7 +63,7 @@ public final class MailEndpoints {
                         Method.DELETE,
                         MAIL,
                         Access.ADMIN,
-                        Doc.does(TAG, "Sends no mail from now on."),
+                        Doc.does(TAG, "Disables email."),
                         call -> desk.finish(call, set(call, Optional.empty()))),
                 Endpoint.writes(
                         Method.POST,
@@ -71,7 +71,7 @@ public final class MailEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Sends a message now and tells what the mail server said.",
+                                "Sends a test email and returns the mail server's response.",
                                 "",
                                 "MailAnswer"),
                         this::test));
@@ -108,8 +108,8 @@ public final class MailEndpoints {
                 new Letter(
                         "test-" + call.requestId(),
                         time.instant(),
-                        "Covey: a test of '%s'".formatted(cluster.name()),
-                        "Mail of cluster '%s' arrives. %s asked for this test.\n"
+                        "Covey: test email from '%s'".formatted(cluster.name()),
+                        "Email from cluster '%s' is working. %s asked for this test.\n"
                                 .formatted(cluster.name(), call.caller().actor().name()),
                         Optional.empty());
         try {

@@ -41,13 +41,13 @@ public final class MasterChanges {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Has a node become a master.", "NewMaster", "Node"),
+                        Doc.takes(TAG, "Promotes a node to master.", "NewMaster", "Node"),
                         this::add),
                 Endpoint.writes(
                         Method.DELETE,
                         ALL + "/{node}",
                         Access.ADMIN,
-                        Doc.does(TAG, "Has a master become a worker."),
+                        Doc.does(TAG, "Demotes a master to worker."),
                         this::remove));
     }
 

@@ -49,7 +49,10 @@ public final class MasterEndpoints {
                 Endpoint.live(
                         SELF + "/masters",
                         Access.VIEWER,
-                        Doc.reads("masters", "Who manages the cluster.", "Masters"),
+                        Doc.reads(
+                                "masters",
+                                "Returns the masters and the state of their quorum.",
+                                "Masters"),
                         this::list));
     }
 

@@ -29,6 +29,6 @@ record Menu(Offer offer) {
                                 .anyMatch(i -> i.name().equals(wanted) || i.id().equals(wanted));
         String names =
                 String.join(", ", items.stream().map(Offer.Item::name).limit(MOST_NAMED).toList());
-        Check.that(there, field, "what the cloud has, such as " + names, wanted);
+        Check.that(there, field, "one that exists in the cloud, such as " + names, wanted);
     }
 }

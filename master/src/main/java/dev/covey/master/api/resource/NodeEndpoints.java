@@ -60,38 +60,47 @@ public final class NodeEndpoints {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Brings a server into the cluster over SSH.",
+                                "Adds a server to the cluster over SSH.",
                                 "NewNode",
                                 202,
                                 "Operation"),
                         connecting::connect),
-                Endpoint.live(ONE, Access.VIEWER, Doc.reads(TAG, "One node.", "Node"), this::get),
+                Endpoint.live(
+                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a node.", "Node"), this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Changes a node.", "NodeInput", "Node"),
+                        Doc.takes(TAG, "Updates a node.", "NodeInput", "Node"),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Removes a node for ever, with its inbounds."),
+                        Doc.does(TAG, "Permanently removes a node and its inbounds."),
                         this::delete),
                 verb(
                         ":drain",
-                        "Gives the node no new users, and has its instances move that can.",
+                        "Drains a node: it gets no new users, and its movable instances are"
+                                + " rescheduled.",
                         NodeSpec.Availability.DRAINED),
-                verb(":maintenance", "Sets the node aside.", NodeSpec.Availability.MAINTENANCE),
-                verb(":resume", "Ends draining and maintenance.", NodeSpec.Availability.ACTIVE),
+                verb(
+                        ":maintenance",
+                        "Puts a node into maintenance.",
+                        NodeSpec.Availability.MAINTENANCE),
+                verb(
+                        ":resume",
+                        "Returns a node to service after draining or maintenance.",
+                        NodeSpec.Availability.ACTIVE),
                 Endpoint.writes(
                         Method.POST,
                         ONE + ":makeMaster",
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Makes a standby the active master (200, Node); with a worker a"
-                                        + " swap begins, when its code is given (202, Operation).",
+                                "Makes a standby the active master (200, Node). For a worker,"
+                                    + " starts a swap that waits for its confirmation code (202,"
+                                    + " Operation).",
                                 "",
                                 "Node"),
                         transfer::makeMaster));
@@ -150,7 +159,7 @@ public final class NodeEndpoints {
             String name = node.name();
             throw Expect.conflict(
                     "role_fixed",
-                    "Expected node '%s' to keep its role, %s, but it is to become %s."
+                    "Expected node '%s' to keep its role, %s, but the request changes it to %s."
                                     .formatted(
                                             name,
                                             Servers.words(node.spec().roles()),
@@ -167,7 +176,7 @@ public final class NodeEndpoints {
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a string of 'covey join-info --role %s'."
+                + " again with a join string from 'covey join-info --role %s'."
                         .formatted(Servers.words(to));
     }
 

@@ -49,7 +49,8 @@ public final class OperationEndpoints {
                 Endpoint.reads(
                         ONE,
                         Access.VIEWER,
-                        Doc.reads(TAG, "One operation with its stages and log.", "Operation"),
+                        Doc.reads(
+                                TAG, "Returns an operation with its stages and log.", "Operation"),
                         this::get),
                 Endpoint.writes(
                         Method.POST,
@@ -57,7 +58,7 @@ public final class OperationEndpoints {
                         Access.ADMIN,
                         new Doc(
                                 TAG,
-                                "Tries a failed operation again; credentials are given anew.",
+                                "Retries a failed operation. Credentials must be sent again.",
                                 "OperationRetry",
                                 200,
                                 "Operation"),
@@ -66,7 +67,7 @@ public final class OperationEndpoints {
                         Method.POST,
                         ONE + ":cancel",
                         Access.ADMIN,
-                        Doc.takes(TAG, "Asks an operation to stop.", "", "Operation"),
+                        Doc.takes(TAG, "Cancels an operation.", "", "Operation"),
                         call -> desk.change(call, new CancelOperation(call.variable("operation")))),
                 Endpoint.reads(
                         SELF + "/events",

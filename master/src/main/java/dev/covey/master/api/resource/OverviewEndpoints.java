@@ -38,12 +38,18 @@ public final class OverviewEndpoints {
                 Endpoint.live(
                         SELF + "/topology",
                         Access.VIEWER,
-                        Doc.reads("overview", "Masters, workers, inbounds, routes.", "Topology"),
+                        Doc.reads(
+                                "overview",
+                                "Returns the topology of masters, workers, inbounds and routes.",
+                                "Topology"),
                         this::topology),
                 Endpoint.live(
                         SELF + "/metrics",
                         Access.VIEWER,
-                        Doc.reads("overview", "The latest figures of all nodes.", "MetricsList"),
+                        Doc.reads(
+                                "overview",
+                                "Returns the latest metrics of all nodes.",
+                                "MetricsList"),
                         this::metrics));
     }
 

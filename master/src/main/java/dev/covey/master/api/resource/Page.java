@@ -102,7 +102,8 @@ record Page(List<String> ids, Optional<String> next) {
             return new String(Base64.getUrlDecoder().decode(position), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw Refusals.malformed(
-                    "malformed_continue", "Expected 'continue' as the page before gave it.");
+                    "malformed_continue",
+                    "Expected 'continue' to be the token from the previous page.");
         }
     }
 }

@@ -63,8 +63,8 @@ public final class PartEndpoints {
                                         Access.VIEWER,
                                         Doc.reads(
                                                 TAG,
-                                                "How many more instances with a flavor the workers"
-                                                        + " could take now, at most 1000.",
+                                                "Returns how many more instances of a flavor fit on"
+                                                        + " the workers, up to 1000.",
                                                 "Room"),
                                         this::room)))
                 .flatMap(List::stream)
@@ -91,18 +91,18 @@ public final class PartEndpoints {
                         Method.POST,
                         all,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes a %s.".formatted(word), "New" + shape, shape),
+                        Doc.makes(TAG, "Creates a %s.".formatted(word), "New" + shape, shape),
                         call -> desk.make(call, read(call, create))),
                 Endpoint.reads(
                         one,
                         Access.VIEWER,
-                        Doc.reads(TAG, "One %s.".formatted(word), shape),
+                        Doc.reads(TAG, "Returns a %s.".formatted(word), shape),
                         call -> get(call, type)),
                 Endpoint.writes(
                         Method.DELETE,
                         one,
                         Access.ADMIN,
-                        Doc.does(TAG, "Deletes a %s that no instance has.".formatted(word)),
+                        Doc.does(TAG, "Deletes a %s that no instance uses.".formatted(word)),
                         call ->
                                 desk.finish(
                                         call,

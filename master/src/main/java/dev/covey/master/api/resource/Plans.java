@@ -53,9 +53,9 @@ final class Plans {
     /** What it means that a master becomes a worker. */
     ObjectNode master(Resource<NodeSpec, NodeStatus> node) {
         effects.add(
-                "Node '%s' goes on as a worker; its copy of the database and the keys of a master"
+                "Node '%s' continues as a worker; its copy of the database and its master keys"
                                 .formatted(node.name())
-                        + " are deleted there.");
+                        + " are deleted.");
         effects.add(oneLess(node));
         QuorumView group = live.quorum().view();
         if (group.leader().filter(node.id()::equals).isPresent()) {
@@ -142,7 +142,7 @@ final class Plans {
                         .mapToInt(NodeFigures.InboundFigures::online)
                         .sum();
         if (online > 0) {
-            effects.add(online + " users are connected there and are cut off.");
+            effects.add(online + " connected users are disconnected.");
         }
     }
 }

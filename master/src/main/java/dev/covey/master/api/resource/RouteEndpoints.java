@@ -49,21 +49,21 @@ public final class RouteEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes a route.", "RouteInput", "Route"),
+                        Doc.makes(TAG, "Creates a route.", "RouteInput", "Route"),
                         this::create),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "One route.", "Route"), this::get),
+                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a route.", "Route"), this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Changes a route.", "RouteInput", "Route"),
+                        Doc.takes(TAG, "Updates a route.", "RouteInput", "Route"),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Deletes a route; its inbounds stay without one."),
+                        Doc.does(TAG, "Deletes a route. Its inbounds are kept, without a route."),
                         this::delete));
     }
 

@@ -53,7 +53,7 @@ public final class SessionEndpoints {
                 Endpoint.reads(
                         PATH,
                         Access.OWN,
-                        Doc.reads(TAG, "Who is logged in.", "Session"),
+                        Doc.reads(TAG, "Returns the current session.", "Session"),
                         this::get),
                 Endpoint.writes(
                         Method.DELETE, PATH, Access.OWN, Doc.does(TAG, "Logs out."), this::logout),
@@ -61,7 +61,8 @@ public final class SessionEndpoints {
                         Method.POST,
                         PATH + ":password",
                         Access.OWN,
-                        Doc.takes(TAG, "Changes one's own password.", "PasswordChange", "Session"),
+                        Doc.takes(
+                                TAG, "Changes the caller's password.", "PasswordChange", "Session"),
                         this::password));
     }
 
@@ -81,7 +82,7 @@ public final class SessionEndpoints {
         if (done.repeated()) {
             throw Expect.conflict(
                     "already_done",
-                    "Expected a new request id to log in, but this one has logged in before.");
+                    "Expected a new request id, but this one was already used to log in.");
         }
         logins.loggedIn(admin.name());
         return Desk.written(Response.json(201, shape(admin, cookie)), call, done)

@@ -41,7 +41,7 @@ record Speech(Errands.Begun begun, Sse sse) {
             while (said.isEmpty() || say(said.get())) {
                 said = begun.exchange().next(LIFE);
                 if (said.isEmpty() && begun.exchange().isOver()) {
-                    fail("Its worker is gone.");
+                    fail("The connection to its worker was lost.");
                     return;
                 }
                 if (said.isEmpty()) {

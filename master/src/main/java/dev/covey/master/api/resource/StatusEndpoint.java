@@ -50,8 +50,8 @@ public final class StatusEndpoint {
     /** The endpoint. */
     public List<Endpoint> endpoints() {
         String summary =
-                "Cluster, quorum and nodes as this master sees them; ?probe=true tests the other"
-                        + " members' ports, ?waitMillis=400 bounds its waiting.";
+                "Returns the cluster, quorum and nodes as this master sees them. ?probe=true tests"
+                        + " the other members' ports; ?waitMillis=400 limits the wait.";
         return List.of(
                 Endpoint.reads(
                         "/v1/status",

@@ -30,7 +30,7 @@ public final class SubscriptionEndpoint {
                         Access.PUBLIC,
                         Doc.reads(
                                 "subscription",
-                                "What a user's app fetches, in the form that it reads.",
+                                "Returns a user's subscription in the client app's format.",
                                 "text/plain"),
                         this::answer));
     }

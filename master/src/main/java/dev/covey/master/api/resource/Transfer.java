@@ -26,8 +26,8 @@ public final class Transfer {
 
     private static final Problem DEPOSED =
             new Problem.Unavailable(
-                    "Expected this master to lead, but another one has just taken over. See who"
-                            + " leads now, and ask again.",
+                    "Expected this master to be active, but another one has just taken over. Check"
+                            + " which one is active and try again.",
                     Duration.ofSeconds(1));
 
     private final Desk desk;
@@ -81,9 +81,9 @@ public final class Transfer {
                     "not_a_standby",
                     "Expected node '%s' to be a standby master that votes, but it is not."
                                     .formatted(node.name())
-                            + " Wait for it, or for a third master to join: of two only one votes."
-                            + " To move the management all the same, use 'covey master remove'"
-                            + " and 'covey master swap' with it.");
+                            + " Wait for it to catch up, or for a third master to join: with two"
+                            + " masters, only one votes. To make it active anyway, run 'covey"
+                            + " master remove' and then 'covey master swap' for it.");
         }
     }
 
@@ -99,7 +99,7 @@ public final class Transfer {
         if (view.leader().filter(node.id()::equals).isPresent() && others) {
             throw Expect.conflict(
                     "active_master",
-                    "Expected node '%s' not to be the active master. Make another one it first, with"
+                    "Expected node '%s' not to be the active master. Make another master active first, with"
                                     .formatted(node.name())
                             + " 'covey master transfer'.");
         }

@@ -59,20 +59,21 @@ public final class UserEndpoints {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Makes a user.", "UserInput", "User"),
+                        Doc.makes(TAG, "Creates a user.", "UserInput", "User"),
                         this::create),
-                Endpoint.live(ONE, Access.VIEWER, Doc.reads(TAG, "One user.", "User"), this::get),
+                Endpoint.live(
+                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a user.", "User"), this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Changes a user.", "UserInput", "User"),
+                        Doc.takes(TAG, "Updates a user.", "UserInput", "User"),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
                         ONE,
                         Access.ADMIN,
-                        Doc.does(TAG, "Deletes a user; live connections are cut."),
+                        Doc.does(TAG, "Deletes a user and closes their connections."),
                         call ->
                                 desk.finish(
                                         call,
@@ -81,23 +82,31 @@ public final class UserEndpoints {
                         Method.POST,
                         ONE + ":reset",
                         Access.ADMIN,
-                        Doc.takes(TAG, "Sets the used traffic to 0.", "", "User"),
+                        Doc.takes(TAG, "Resets a user's traffic usage to 0.", "", "User"),
                         call -> desk.change(call, new ResetUsage(call.variable("user")))),
                 Endpoint.writes(
                         Method.POST,
                         ONE + ":revoke",
                         Access.ADMIN,
-                        Doc.takes(TAG, "Gives a new link and credential.", "", "User"),
+                        Doc.takes(
+                                TAG,
+                                "Revokes a user's link and credential and issues new ones.",
+                                "",
+                                "User"),
                         call -> desk.change(call, new RevokeUser(call.variable("user"), seals))),
                 Endpoint.live(
                         ONE + "/link",
                         Access.ADMIN,
-                        Doc.reads(TAG, "The links of a user: secrets.", "UserLinks"),
+                        Doc.reads(
+                                TAG, "Returns a user's links. Treat them as secrets.", "UserLinks"),
                         this::link),
                 Endpoint.live(
                         ONE + "/qr",
                         Access.ADMIN,
-                        Doc.reads(TAG, "A link of a user as a QR code: a secret.", "image/svg+xml"),
+                        Doc.reads(
+                                TAG,
+                                "Returns a user's link as a QR code. Treat it as a secret.",
+                                "image/svg+xml"),
                         this::qr));
     }
 
@@ -152,7 +161,7 @@ public final class UserEndpoints {
     private static RuntimeException noLink() {
         return Expect.conflict(
                 "no_link",
-                "Expected a route with an inbound that works, but there is none for this user. Add"
-                        + " one, or look at the inbounds.");
+                "Expected a route with a healthy inbound, but this user has none. Add one, or check"
+                        + " the inbounds.");
     }
 }

@@ -55,8 +55,8 @@ public final class WebhookEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Says who is told of events, in messages signed as Standard"
-                                        + " Webhooks has it.",
+                                "Configures the webhook that receives events, signed according to"
+                                        + " Standard Webhooks.",
                                 "WebhookInput",
                                 "Cluster"),
                         this::set),
@@ -64,7 +64,7 @@ public final class WebhookEndpoints {
                         Method.DELETE,
                         WEBHOOK,
                         Access.ADMIN,
-                        Doc.does(TAG, "Tells nobody of events from now on."),
+                        Doc.does(TAG, "Removes the webhook."),
                         call -> desk.finish(call, change(call, Optional.empty(), Severity.ALARM))),
                 Endpoint.writes(
                         Method.POST,
@@ -72,7 +72,7 @@ public final class WebhookEndpoints {
                         Access.ADMIN,
                         Doc.takes(
                                 TAG,
-                                "Sends a message now and tells what was answered.",
+                                "Sends a test event and returns the webhook's response.",
                                 "",
                                 "WebhookAnswer"),
                         this::test));

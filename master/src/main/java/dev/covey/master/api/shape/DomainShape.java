@@ -30,6 +30,6 @@ final class DomainShape {
                         .orElse(
                                 record.certificate().isPresent()
                                         ? ""
-                                        : "Its certificate is on its way."));
+                                        : "Its certificate is being issued."));
     }
 }

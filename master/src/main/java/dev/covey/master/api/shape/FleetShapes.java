@@ -94,7 +94,7 @@ final class FleetShapes {
                         .orElse(
                                 new ClusterStatus(
                                         ClusterStatus.State.PROVISIONING,
-                                        "It has just been founded.",
+                                        "The cluster was just created.",
                                         List.of()));
         return quorum().correct(
                         stored, id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id));

@@ -38,7 +38,7 @@ public record QuorumState(QuorumView view, boolean confirmed) {
         if (!ok()) {
             return new ClusterStatus(
                     ClusterStatus.State.UNAVAILABLE,
-                    "This master has no quorum, so it can change nothing.",
+                    "This master has no quorum, so it cannot accept changes.",
                     List.of());
         }
         if (stored.state() != ClusterStatus.State.ACTIVE || silentVoters().isEmpty()) {

@@ -32,12 +32,12 @@ final class RemoteShape {
             RemoteCluster remote, Optional<Sight> last, Optional<Outlook.Away> away) {
         if (remote.archived()) {
             return new ClusterStatus(
-                    State.ARCHIVED, "It is no longer asked from here; it goes on.", List.of());
+                    State.ARCHIVED, "The cluster is unlinked and runs independently.", List.of());
         }
         if (away.isPresent()) {
             return new ClusterStatus(
                     State.DEGRADED,
-                    "Not reached since %s. %s"
+                    "Unreachable since %s. %s"
                             .formatted(
                                     away.get().since().truncatedTo(ChronoUnit.SECONDS),
                                     away.get().why()),
@@ -48,7 +48,7 @@ final class RemoteShape {
                         () ->
                                 new ClusterStatus(
                                         State.PROVISIONING,
-                                        "It has not been looked at yet.",
+                                        "The cluster has not been checked yet.",
                                         List.of()));
     }
 }

@@ -47,7 +47,11 @@ public final class EpochEndpoint {
                 Endpoint.reads(
                         "/v1/epoch",
                         Access.PUBLIC,
-                        Doc.reads("system", "How far this master's own copy reaches.", "Epoch"),
+                        Doc.reads(
+                                "system",
+                                "Returns the incarnation, term and revision of this master's copy"
+                                        + " of the database.",
+                                "Epoch"),
                         this::show));
     }
 

@@ -57,17 +57,20 @@ public final class SystemEndpoints {
                 Endpoint.reads(
                         "/healthz",
                         Access.PUBLIC,
-                        Doc.reads(TAG, "Whether this process is alive.", "Health"),
+                        Doc.reads(TAG, "Reports whether this process is alive.", "Health"),
                         call -> Response.json(Json.object().put("status", "ok"))),
                 Endpoint.reads(
                         "/readyz",
                         Access.PUBLIC,
-                        Doc.reads(TAG, "Whether this master can do its work.", "Readiness"),
+                        Doc.reads(
+                                TAG,
+                                "Reports whether this master is ready to serve requests.",
+                                "Readiness"),
                         this::ready),
                 Endpoint.reads(
                         "/metrics",
                         Access.NEARBY,
-                        Doc.reads(TAG, "Figures in the form of Prometheus.", TEXT),
+                        Doc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
                         call ->
                                 Response.of(
                                         200,
@@ -76,7 +79,10 @@ public final class SystemEndpoints {
                 Endpoint.reads(
                         "/install.sh",
                         Access.PUBLIC,
-                        Doc.reads(TAG, "Installs Covey on a bare server.", TEXT),
+                        Doc.reads(
+                                TAG,
+                                "Returns the script that installs Covey on a new server.",
+                                TEXT),
                         this::script),
                 archive("amd64"),
                 archive("arm64"));
@@ -86,7 +92,7 @@ public final class SystemEndpoints {
         return Endpoint.reads(
                 PACKAGES + "/covey-linux-" + architecture + ".tar.gz",
                 Access.PUBLIC,
-                Doc.reads(TAG, "The program's own package.", "application/gzip"),
+                Doc.reads(TAG, "Downloads the Covey package.", "application/gzip"),
                 call -> send(packages.archive(architecture)));
     }
 
@@ -120,8 +126,8 @@ public final class SystemEndpoints {
             throw new ProblemException(
                     new Problem.Failed(
                             "package_missing",
-                            "Expected the program's package, but it cannot be read. Look at the"
-                                    + " disk of this master."));
+                            "Expected the Covey package, but it cannot be read. Check this master's"
+                                    + " disk."));
         }
     }
 

@@ -32,7 +32,7 @@ final class Admins {
                     "last_admin",
                     "Expected another administrator with the role admin, but '"
                             + leaving.name()
-                            + "' is the last. Make another one first.");
+                            + "' is the last. Create another one first.");
         }
         draft.expectUnchanged(Key.specPrefix(Kind.ADMIN));
     }

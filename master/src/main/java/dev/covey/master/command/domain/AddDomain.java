@@ -51,9 +51,9 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                                 () ->
                                         Expect.conflict(
                                                 "not_on_workers",
-                                                "Expected an elastic cluster that workers lead to:"
-                                                        + " a cloud's load balancer has its own"
-                                                        + " domains, and a VPN needs none."));
+                                                "Expected an elastic cluster that is load-balanced"
+                                                    + " by workers: a cloud's load balancer has its"
+                                                    + " own domains, and a VPN needs none."));
         ElasticSpec.Entrance entrance = elastic.entrance();
         boolean answers =
                 entrance.protocol() == ElasticSpec.Entrance.Protocol.HTTP
@@ -61,7 +61,7 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
         if (domain.acme().isPresent() && !answers) {
             throw Expect.conflict(
                     "no_http",
-                    "Expected HTTP on port 80, where the service tests whose the name is, but cluster '%s' has port %d. Bring a certificate: --cert and --key."
+                    "Expected HTTP on port 80 for the ACME challenge, but cluster '%s' has port %d. Provide a certificate with --cert and --key."
                             .formatted(of.name(), entrance.port()));
         }
         EntrancePorts.mustBeFree(moment.resources(), of.id(), elastic, true);

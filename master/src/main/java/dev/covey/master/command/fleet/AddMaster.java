@@ -74,7 +74,7 @@ public record AddMaster(String node, String operation) implements Command {
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw Expect.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not heard from. Bring it back"
+                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
                                     .formatted(node.name())
                             + " first; see 'covey nodes'.");
         }

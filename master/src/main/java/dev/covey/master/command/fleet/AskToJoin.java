@@ -69,7 +69,7 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
         if (others.size() >= JoinStringStatus.MOST_REQUESTS) {
             throw Expect.conflict(
                     "too_many_requests",
-                    "Expected fewer than %d machines to wait with one join string. Have an administrator decide on them, or make another string."
+                    "Expected fewer than %d pending requests for one join string. Ask an administrator to approve or reject them, or create another join string."
                             .formatted(JoinStringStatus.MOST_REQUESTS));
         }
         return others;

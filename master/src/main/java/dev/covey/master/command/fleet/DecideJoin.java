@@ -48,9 +48,9 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                                 () ->
                                         Expect.conflict(
                                                 "not_waiting",
-                                                "Expected a machine that waits to be let in, but it"
-                                                    + " has joined, or waited too long. 'covey"
-                                                    + " join-info --pending' shows who waits."));
+                                                "Expected a pending join request, but the machine"
+                                                    + " has joined or the request has expired. See"
+                                                    + " 'covey join-info --pending'."));
         Decision decision = approved ? Decision.APPROVED : Decision.REJECTED;
         String detail = "name %s, from %s".formatted(asked.title(), asked.from());
         Draft draft = moment.draft();
@@ -73,7 +73,7 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                         "%s %s '%s' at %s."
                                 .formatted(
                                         by,
-                                        approved ? "lets in" : "rejects",
+                                        approved ? "approves" : "rejects",
                                         asked.title(),
                                         asked.from())));
         return Drafted.of(draft, string.key(), detail);

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Removes a node for ever, with its inbounds. Its key is no longer pinned, so nobody lets it in,
- * and its id is not given out again. The last master cannot be removed.
+ * Removes a node forever, with its inbounds. Its key is no longer pinned, so nobody lets it in, and
+ * its id is not given out again. The last master cannot be removed.
  *
  * @param node id or name
  * @param revision that the caller has read, if it says
@@ -117,7 +117,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         if (guests.size() < all.size()) {
             throw Expect.conflict(
                     "has_instances",
-                    "Expected no instance on '%1$s', but there are some of elastic clusters. Run 'covey node drain %1$s' and try again when they are elsewhere."
+                    "Expected no instance on '%1$s', but it runs instances of elastic clusters. Run 'covey node drain %1$s' and try again after they have moved."
                             .formatted(node.name()));
         }
         if (!guests.isEmpty()) {

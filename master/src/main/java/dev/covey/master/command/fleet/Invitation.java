@@ -87,7 +87,7 @@ record Invitation(
         return new ProblemException(
                 new Problem.Forbidden(
                         "join_rejected",
-                        "Expected an administrator to let this machine in, but %s rejected it. Ask them why."
+                        "Expected an administrator to approve this machine, but %s rejected it. Ask them why."
                                 .formatted(request.decidedBy())));
     }
 }

@@ -33,8 +33,8 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
 
     /** What a machine is told that must wait. */
     public static final String AWAITED =
-            "Expected an administrator to let this machine in, but none has decided yet. It asks"
-                    + " again by itself.";
+            "Expected an administrator to approve this machine, but the request is still pending."
+                    + " The machine retries automatically.";
 
     private static final int MOST_NODES = 5000;
     private static final int MOST_NAMES_TRIED = 100;
@@ -143,7 +143,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                         ? node.meta().next()
                         : node.meta().next().named(joiner.name());
         draft.update(node, meta, joiner.spec());
-        // It has its ten minutes anew.
+        // It has its ten minutes again.
         node.status()
                 .ifPresent(
                         s ->
@@ -170,7 +170,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
             if (node.spec().keyPin().equals(joiner.keyPin()) && !node.id().equals(self)) {
                 throw Expect.conflict(
                         "key_taken",
-                        "Expected a machine that is no node yet, but node '%s' has the same key."
+                        "Expected a machine that is not a node yet, but node '%s' has the same key."
                                         .formatted(node.name())
                                 + " Remove its data directory, or that node.");
             }

@@ -102,12 +102,13 @@ public record LinkCluster(
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
         if (old.spec().self()) {
             throw Expect.conflict(
-                    "own_cluster", "Expected another cluster, but this one itself answers there.");
+                    "own_cluster",
+                    "Expected another cluster, but that address belongs to this one.");
         }
         if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
             throw Expect.conflict(
                     "already_linked",
-                    "Expected a cluster that is not shown here, but it is, as '%s'. To give it another token, delete it first: it goes on meanwhile."
+                    "Expected a cluster that is not linked yet, but it is linked as '%s'. To change its token, delete it here first; it keeps running."
                             .formatted(old.name()));
         }
     }

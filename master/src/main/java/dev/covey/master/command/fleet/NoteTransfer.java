@@ -33,7 +33,7 @@ public record NoteTransfer(String node) implements Command {
                         EventSpec.Severity.NOTICE,
                         "master_transfer",
                         to.key().toString(),
-                        "Node '" + to.name() + "' is to become the active master.");
+                        "Node '" + to.name() + "' is becoming the active master.");
         return Drafted.of(
                 moment.draft().event(Ordered.id(moment.now(), moment.ids()), moment.now(), event),
                 to.key(),

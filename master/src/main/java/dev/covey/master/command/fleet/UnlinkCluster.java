@@ -56,9 +56,9 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
                         () ->
                                 Expect.conflict(
                                         "own_cluster",
-                                        "Expected a linked cluster, but '%s' is this one itself."
+                                        "Expected a linked cluster, but '%s' is this cluster."
                                                         .formatted(cluster.name())
-                                                + " To end it, run 'covey uninstall' on its"
+                                                + " To remove it, run 'covey uninstall' on its"
                                                 + " machines."));
     }
 }

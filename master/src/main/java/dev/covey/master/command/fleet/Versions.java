@@ -28,7 +28,7 @@ public final class Versions {
                         node ->
                                 new Problem.Conflict(
                                         "version_apart",
-                                        "Expected Covey %s or its next neighbour, which master '%s' runs, but this machine has %s. Install that version here; the line of 'covey join-info' does."
+                                        "Expected a version within one minor release of Covey %s, which master '%s' runs, but this machine has %s. Install the master's version with the command from 'covey join-info'."
                                                 .formatted(version(node), node.name(), joiner)));
     }
 

@@ -58,7 +58,7 @@ final class Affinity {
 
     private static void agree(Wish wish, Resource<InstanceSpec, InstanceStatus> other) {
         Wish its = other.spec().wish();
-        String like = "what does not part it from instance " + other.name();
+        String like = "compatible with instance " + other.name();
         Check.that(agree(wish.node(), its.node()), "node", like, "another node");
         Check.that(agree(wish.zone(), its.zone()), "zone", like, wish.zone());
         Check.that(

@@ -16,7 +16,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes an elastic cluster, and an operation that tells when its instances answer.
+ * Makes an elastic cluster, and an operation that tells when its instances are healthy.
  *
  * @param cluster id that it will have
  * @param operation id that the operation will have

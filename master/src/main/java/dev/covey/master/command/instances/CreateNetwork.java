@@ -46,7 +46,7 @@ public record CreateNetwork(String name, Optional<Subnet> range) implements Comm
                         other -> {
                             throw Expect.conflict(
                                     "range_taken",
-                                    "Expected nobody to have addresses of %s, but network '%s' has %s."
+                                    "Expected the range %s to be free, but network '%s' has %s."
                                             .formatted(chosen, other.name(), other.spec().range()));
                         });
         var meta = moment.fresh(name);
@@ -67,9 +67,8 @@ public record CreateNetwork(String name, Optional<Subnet> range) implements Comm
                         () ->
                                 Expect.conflict(
                                         "no_range",
-                                        "Expected a range of addresses that nobody has, but there"
-                                                + " is none from 10.200 to 10.249. Say which:"
-                                                + " --range."));
+                                        "Expected a free address range, but there is none from"
+                                                + " 10.200 to 10.249. Specify one with --range."));
     }
 
     private static Optional<Resource<NetworkSpec, NoStatus>> overlapping(

@@ -40,7 +40,7 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
                         stack -> {
                             throw Expect.conflict(
                                     "in_use",
-                                    "Expected nothing to be left there, but stack '%s' is still being removed. Try again when it is gone."
+                                    "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
                                             .formatted(stack.name()));
                         });
         drafted.draft().expectUnchanged(HeldStack.PREFIX);

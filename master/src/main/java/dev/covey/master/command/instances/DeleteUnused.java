@@ -54,7 +54,7 @@ public record DeleteUnused<S extends Spec>(
             String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
             throw Expect.conflict(
                     "in_use",
-                    "Expected nothing to be made of '%s', but there is '%s'%s. Delete them first."
+                    "Expected '%s' to be unused, but it is used by '%s'%s. Delete them first."
                             .formatted(old.name(), users.getFirst(), more));
         }
         return Drafted.of(

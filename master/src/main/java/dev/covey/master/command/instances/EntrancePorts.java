@@ -72,7 +72,7 @@ public final class EntrancePorts {
                         port -> {
                             throw Expect.conflict(
                                     "port_taken",
-                                    "Expected port %d to be free, but cluster '%s' has it. Take another."
+                                    "Expected port %d to be free, but cluster '%s' has it. Choose another."
                                             .formatted(port, other));
                         });
     }

@@ -32,7 +32,7 @@ final class Images {
         if (!image.spec().whole()) {
             throw Expect.conflict(
                     "image_incomplete",
-                    "Expected all of image '%s' to have arrived, but it has not. Import it again."
+                    "Expected image '%s' to be fully uploaded, but it is incomplete. Import it again."
                             .formatted(image.name()));
         }
         return image;

@@ -15,7 +15,7 @@ public final class OnWorker {
         if (instance.spec().isAbroad()) {
             throw Expect.conflict(
                     "in_cloud",
-                    "Expected instance '%s' to be on a worker, but it is a server of a cloud. Log in there with the keypair of its cluster."
+                    "Expected instance '%s' to be on a worker, but it is a cloud server. Log in to it with its cluster's keypair."
                             .formatted(instance.name()));
         }
     }

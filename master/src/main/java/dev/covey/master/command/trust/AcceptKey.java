@@ -45,7 +45,7 @@ public record AcceptKey(String node, String pin) implements Command {
                                                 "Expected a request for the pinned key of node"
                                                         + " '%s', but it is for another key. Join"
                                                                 .formatted(its.name())
-                                                        + " the machine anew."));
+                                                        + " the machine again."));
         Draft draft = moment.draft();
         if (!KeyChange.isNext(moment.resources().view(), node, pin)) {
             draft.expect(row.key(), row.modRevision()).put(new KeyChange(pin).put(node));

@@ -37,8 +37,8 @@ public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, Stri
         if (!row.map(ClusterTrust::read).equals(before)) {
             throw Expect.conflict(
                     "authorities_changed",
-                    "Expected the authorities to be as they were, but somebody else has changed"
-                            + " them. Look at 'covey cert list' and try again.");
+                    "Expected the certificate authorities to be unchanged, but they were changed"
+                            + " concurrently. Check 'covey cert list' and try again.");
         }
         return Drafted.of(
                 moment.draft()

@@ -94,7 +94,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw Expect.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not heard from. Bring it back first; see 'covey nodes'."
+                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back first; see 'covey nodes'."
                             .formatted(node.name()));
         }
     }

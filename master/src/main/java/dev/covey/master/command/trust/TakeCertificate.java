@@ -29,7 +29,8 @@ public record TakeCertificate(PublicCertificate certificate) implements Command 
         if (cluster.spec().acme().isEmpty()) {
             throw Expect.conflict(
                     "no_acme",
-                    "Expected masters to get a public certificate, but that was ended meanwhile.");
+                    "Expected ACME to be enabled for the masters, but it was disabled in the"
+                            + " meantime.");
         }
         return Drafted.of(
                 moment.draft()

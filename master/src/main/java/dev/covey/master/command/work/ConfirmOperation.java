@@ -43,9 +43,8 @@ public record ConfirmOperation(String operation, String code, Seals seals) imple
                                 () ->
                                         Expect.conflict(
                                                 "no_code_awaited",
-                                                "Expected an operation that waits for its code, but"
-                                                        + " '%s' does not, or no longer. Start it anew."
-                                                                .formatted(old.name())));
+                                                "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
+                                                        .formatted(old.name())));
         boolean right = Digest.same(seals.open(old.key().specRow(), was.code()), code);
         return Drafted.of(
                 moment.draft().update(old, old.spec().with(was.tried(right))),

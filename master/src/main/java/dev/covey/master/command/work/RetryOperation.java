@@ -40,15 +40,15 @@ public record RetryOperation(String operation) implements Command {
         if (state != OperationStatus.State.FAILED && state != OperationStatus.State.CANCELLED) {
             throw Expect.conflict(
                     "not_failed",
-                    "Expected an operation that has failed, but '%s' is %s. Wait for its end."
+                    "Expected an operation that has failed, but '%s' is %s. Wait for it to finish."
                             .formatted(old.name(), Words.of(state)));
         }
         if (old.spec().confirmation().isPresent()) {
             throw Expect.conflict(
                     "needs_new_code",
-                    "Expected an operation that needs no code, but that of '%s' was for once only."
+                    "Expected an operation that needs no code, but '%s' had a single-use code."
                                     .formatted(old.name())
-                            + " Start it anew.");
+                            + " Start a new one.");
         }
         OperationSpec spec = old.spec().again();
         return Drafted.of(moment.draft().update(old, spec), old.key(), "attempt " + spec.attempt());

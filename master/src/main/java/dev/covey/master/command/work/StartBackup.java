@@ -41,9 +41,9 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
                                 () ->
                                         Expect.conflict(
                                                 "no_backup_place",
-                                                "Expected to know where backups go and their"
-                                                        + " passphrase, but nobody has said. Run"
-                                                        + " 'covey backup schedule --to ...'."));
+                                                "Expected a backup destination and passphrase, but"
+                                                        + " none are configured. Run 'covey backup"
+                                                        + " schedule --to ...'."));
         Map<String, String> parameters =
                 elsewhere.map(to -> Map.of(SaveRecord.ELSEWHERE, to)).orElse(Map.of());
         return new StartOperation(

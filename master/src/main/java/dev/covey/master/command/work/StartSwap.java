@@ -73,7 +73,7 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
         Draft draft = moment.draft().create(meta, spec);
         draft.expectUnchanged(Key.specPrefix(Kind.OPERATION));
         String text =
-                "The management is to move from '%s' to '%s'. Operation '%s' waits for its code."
+                "A master swap from '%s' to '%s' was requested. Operation '%s' waits for its code."
                         .formatted(old.name(), to.name(), meta.name());
         draft.event(
                 Ordered.id(moment.now(), moment.ids()),
@@ -92,14 +92,14 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
         if (to.spec().master() && !to.spec().observer()) {
             throw Expect.conflict(
                     "not_a_worker",
-                    "Expected a worker to take over, but '%s' is none. Of a standby that votes, use"
+                    "Expected a worker to take over, but '%s' is a master. For a voting standby, use"
                                     .formatted(to.name())
                             + " 'covey master transfer'.");
         }
         if (to.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw Expect.conflict(
                     "node_not_ready",
-                    "Expected node '%s' to be Ready, but its agent is not heard from. Bring it back"
+                    "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
                                     .formatted(to.name())
                             + " first; see 'covey nodes'.");
         }

@@ -106,7 +106,7 @@ public final class CertificatesController implements Controller {
                             "the console on '%s' has not been renewed and expires at %s."
                                     .formatted(node, end);
                     case BOUGHT ->
-                            "the console on '%s' that was bought expires at %s. Renew it and replace the files."
+                            "the console on '%s' (--tls-cert) expires at %s. Renew it and replace the files."
                                     .formatted(node, end);
                     case AUTHORITY ->
                             "the cluster's authority expires at %s. 'covey cert rotate --ca' replaces it."

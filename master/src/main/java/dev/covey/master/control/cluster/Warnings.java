@@ -35,7 +35,7 @@ final class Warnings {
             warnings.add(lonely(nodes));
         } else if (voters > 1 && voters % 2 == 0) {
             warnings.add(
-                    "There are %d votes, which is an even number: one more or one less survives as much."
+                    "There are %d votes, which is an even number: one fewer would tolerate as many failures."
                             .formatted(voters));
         }
         Tolerance tolerance = tolerance(nodes, quorum);

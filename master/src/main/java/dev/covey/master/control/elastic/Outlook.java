@@ -38,7 +38,7 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
     ClusterStatus unreached() {
         return status(
                 State.DEGRADED,
-                "No worker can lead connections to port %d: install HAProxy on one where that port is free."
+                "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
                         .formatted(spec.entrance().port()));
     }
 
@@ -60,7 +60,7 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
                     members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
             return status(
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
-                    "%d of %d instances answer. %s".formatted(answering(), size, why).strip());
+                    "%d of %d instances are healthy. %s".formatted(answering(), size, why).strip());
         }
         String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
         return status(State.ACTIVE, fault.orElse(why.strip()));

@@ -163,7 +163,7 @@ final class Reckoning {
             draft.put(after.put(cluster.id()));
             tell(before, after);
         }
-        return Plan.of(draft, "%d of %d answer".formatted(after.answering(), after.size()));
+        return Plan.of(draft, "%d of %d healthy".formatted(after.answering(), after.size()));
     }
 
     private ElasticState.Decision size(ElasticState before, List<Member> members) {
@@ -306,7 +306,7 @@ final class Reckoning {
             event(
                     Severity.NOTICE,
                     "cluster_scaled",
-                    "'%s' goes from %d to %d instances. %s"
+                    "'%s' scales from %d to %d instances. %s"
                             .formatted(cluster.name(), last.from(), last.to(), last.why()));
         }
         if (after.spread().move().isPresent()

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Workers on which instances do not run, although they are started there again and again: another
- * worker is to try. By this reign's clock; the next one counts anew, which costs a move at most.
+ * worker is to try. By this reign's clock; the next one counts again, which costs a move at most.
  * For one thread.
  */
 final class Failures {

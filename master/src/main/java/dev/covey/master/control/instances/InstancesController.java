@@ -182,7 +182,7 @@ public final class InstancesController implements Controller {
     private static InstanceStatus place(
             InstanceSpec instance, Workers workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()
-                ? new InstanceStatus(State.PENDING, "", "It gets a join string first.")
+                ? new InstanceStatus(State.PENDING, "", "It is waiting for its join string.")
                 : place(instance, workers.need(instance), placer);
     }
 
@@ -205,7 +205,7 @@ public final class InstancesController implements Controller {
                     "Instance '%s' is started on another worker%s"
                             .formatted(
                                     instance.name(),
-                                    lost ? ": its own is not heard from." : ". " + now.why());
+                                    lost ? ": its own stopped responding." : ". " + now.why());
             EventSpec.Severity severity =
                     lost ? EventSpec.Severity.WARNING : EventSpec.Severity.NOTICE;
             situation.event(

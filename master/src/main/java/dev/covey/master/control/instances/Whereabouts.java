@@ -43,7 +43,7 @@ record Whereabouts(
             return isReady(node)
                     ? afterStartFailure(instance, before)
                             .orElseGet(() -> reported(instance.id(), before))
-                    : unreachable(before, "Its worker is not heard from; it may be running.");
+                    : unreachable(before, "Its worker is not responding; it may be running.");
         }
         InstanceStatus said = reported(instance.id(), before);
         if (silence.isOver(node)
@@ -60,10 +60,10 @@ record Whereabouts(
         if (outage.isOver(node) && withdrawn) {
             return instance.spec().running()
                     ? elsewhere(instance.spec(), before)
-                    : unreachable(before, "Its worker is not heard from.");
+                    : unreachable(before, "Its worker is not responding.");
         }
         if (singleton && silence.isLong(node)) {
-            return unreachable(before, "Its worker is not heard from, and stops it.");
+            return unreachable(before, "Its worker is not responding, and stops it.");
         }
         if (silence.isOver(node)) {
             return unreachable(
@@ -172,7 +172,7 @@ record Whereabouts(
                         () ->
                                 unreachable(
                                         before,
-                                        "Its worker is not heard from. "
+                                        "Its worker is not responding. "
                                                 + placer.scheduler().why(need)));
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * Since when singletons are confirmed no longer on workers that are heard, by this reign's clock:
- * the next one counts anew, which only takes longer. For one thread.
+ * the next one counts again, which only takes longer. For one thread.
  */
 final class Withdrawals {
 

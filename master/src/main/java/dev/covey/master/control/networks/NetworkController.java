@@ -84,7 +84,7 @@ public final class NetworkController implements Controller {
                 .forEach(s -> present.put(s.spec().node(), s));
         now.get(Type.NETWORK, key).ifPresent(n -> settle(n, now, present, situation, draft));
         present.values().forEach(draft::delete);
-        return Plan.of(draft, "who is where in a network");
+        return Plan.of(draft, "network membership changed");
     }
 
     /** Takes the segments that stay out of those that there are. */

@@ -164,7 +164,7 @@ public final class OperationsController implements Controller {
                     && effect.spec().attempt() == status.attempt()) {
                 course =
                         isInterrupted(operation, news)
-                                ? course.line("who leads was in doubt: it goes on")
+                                ? course.line("leadership was uncertain; resuming")
                                 : course.told(news, operation.spec().cancelled());
                 told = true;
             }

@@ -151,7 +151,7 @@ public final class PlacementController implements Controller {
                     : unavailable(Reason.SERVER_UNAVAILABLE, "Server unavailable.", seen);
         }
         if (observed.isEmpty()) {
-            return new InboundStatus(State.PENDING, "Its worker has not taken it up yet.", 0);
+            return new InboundStatus(State.PENDING, "Its worker has not applied it yet.", 0);
         }
         return observed.get().active()
                 ? probed(spec, verdict, seen)

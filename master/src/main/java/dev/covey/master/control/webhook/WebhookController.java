@@ -157,7 +157,7 @@ public final class WebhookController implements Controller {
         Draft draft = situation.draft();
         draft.put(ROW, Json.bytes(next));
         if (progress.failures() == 0) {
-            String text = "An event cannot be told. " + why;
+            String text = "Cannot deliver an event to the webhook. " + why;
             situation.event(draft, new EventSpec(Severity.WARNING, FAILED, "", text));
         }
         return Plan.of(draft, "an event could not be told")

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the board of the moment. The topology follows every commit, but is built anew only when one
- * of its rows has changed; the loads are read once a second. Safe from any thread.
+ * Keeps the board of the moment. The topology follows every commit, but is built again only when
+ * one of its rows has changed; the loads are read once a second. Safe from any thread.
  */
 public final class Boards {
 

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * How much traffic of users each node carries, on average over the last two minutes: a short burst
  * is no reason to send users elsewhere. The node counts, not the inbound: two inbounds of one
- * machine share its line. For one thread; made anew for each reading.
+ * machine share its line. For one thread; made again for each reading.
  */
 final class Loads {
 

@@ -61,7 +61,7 @@ final class CertificatesControllerTest {
         is(NodeStatus.State.READY);
         holds(Use.BOUGHT, Duration.ofMinutes(1));
         bench.pass(Duration.ofMinutes(1));
-        assertThat(warnings()).singleElement().asString().contains("was bought");
+        assertThat(warnings()).singleElement().asString().contains("--tls-cert");
         is(NodeStatus.State.LOST);
         assertThat(warnings()).isEmpty();
     }

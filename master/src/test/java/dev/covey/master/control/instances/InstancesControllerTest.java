@@ -368,7 +368,7 @@ final class InstancesControllerTest {
         instance("a", InstanceClass.REPLICA);
         pass(20, "w");
         pass(15);
-        assertThat(status("a").why()).contains("Its worker is not heard from. No worker");
+        assertThat(status("a").why()).contains("Its worker is not responding. No worker");
         beats.put("v", bench.clock.nanos());
         worker("v");
         pass(6, "v");

@@ -129,7 +129,7 @@ public final class MemoryCluster {
     }
 
     /**
-     * Has a member begin anew: until it hears from the others it neither leads nor knows who does.
+     * Has a member begin again: until it hears from the others it neither leads nor knows who does.
      * If it led, nobody does until the next is elected.
      */
     public void restart(String name) {
