@@ -2,6 +2,7 @@ package dev.covey.model;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Instances of one kind behind one address, as many as their load needs.
@@ -43,15 +44,15 @@ public record ElasticSpec(
      * An instance with SSH, and nothing else, that is reached from outside.
      *
      * @param image id, or what the cloud calls it
-     * @param port on its worker; 0 for a free one. In a cloud it is 22
+     * @param port on its worker; empty for a free one. In a cloud it is 22
      */
-    public record Bastion(String image, int port) {
+    public record Bastion(String image, OptionalInt port) {
 
         /** Where it serves. */
         public static final int SSH = 22;
 
         public Bastion {
-            Check.range("bastionPort", port, 0, 65535);
+            port.ifPresent(number -> Check.port("bastionPort", number));
         }
     }
 
@@ -77,6 +78,12 @@ public record ElasticSpec(
                 bastion.isEmpty() || !member.setting().network().isEmpty(),
                 "backendNetwork",
                 "a network for the bastion to connect to",
+                "none");
+        // VPN workers have no load balancer, so only they can omit its ports.
+        Check.that(
+                vpn.isPresent() || (entrance.port().isPresent() && entrance.inside().isPresent()),
+                "port",
+                "a port",
                 "none");
         Check.that(
                 member.ports().isEmpty(),
@@ -123,8 +130,8 @@ public record ElasticSpec(
      * @param clients what load balancers on workers accept from clients
      */
     public record Entrance(
-            int port,
-            int inside,
+            OptionalInt port,
+            OptionalInt inside,
             Protocol protocol,
             String healthPath,
             int tlsPort,
@@ -142,8 +149,8 @@ public record ElasticSpec(
         }
 
         public Entrance {
-            Check.port("port", port);
-            Check.port("instancePort", inside);
+            port.ifPresent(number -> Check.port("port", number));
+            inside.ifPresent(number -> Check.port("instancePort", number));
             Check.that(
                     healthPath.isEmpty() || healthPath.matches("/[!-~&&[^\"'\\\\#]]{0,254}"),
                     "healthPath",
@@ -155,7 +162,11 @@ public record ElasticSpec(
                     "none with protocol tcp",
                     healthPath);
             Check.port("tlsPort", tlsPort);
-            Check.that(tlsPort != port, "tlsPort", "a port other than " + port, tlsPort);
+            Check.that(
+                    !port.equals(OptionalInt.of(tlsPort)),
+                    "tlsPort",
+                    "a port other than " + tlsPort,
+                    tlsPort);
             Check.that(
                     !onlyTls || protocol == Protocol.HTTP,
                     "onlyTls",

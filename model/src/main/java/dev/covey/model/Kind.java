@@ -77,7 +77,7 @@ public enum Kind {
     /** The kind of a specification. */
     public static Kind of(Spec spec) {
         return Arrays.stream(values())
-                .filter(k -> k.spec == spec.getClass())
+                .filter(k -> k.spec.isInstance(spec))
                 .findFirst()
                 .orElseThrow();
     }

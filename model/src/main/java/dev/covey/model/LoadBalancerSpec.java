@@ -82,7 +82,7 @@ public record LoadBalancerSpec(
     /** Where it listens. */
     public List<Integer> ports() {
         return domains.isEmpty()
-                ? List.of(entrance.port())
-                : List.of(entrance.port(), entrance.tlsPort());
+                ? List.of(entrance.port().orElseThrow())
+                : List.of(entrance.port().orElseThrow(), entrance.tlsPort());
     }
 }

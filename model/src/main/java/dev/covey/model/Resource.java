@@ -25,4 +25,9 @@ public record Resource<S extends Spec, T extends Status>(
     public String id() {
         return meta.id();
     }
+
+    /** Returns this resource typed by the variant that its spec was matched to. */
+    public <V extends S> Resource<V, T> narrowedTo(V variant) {
+        return new Resource<>(kind, meta, variant, status, revision);
+    }
 }

@@ -5,8 +5,11 @@ package dev.covey.model;
  */
 public record Type<S extends Spec, T extends Status>(Kind kind, Class<S> spec, Class<T> status) {
 
+    // A type whose spec is one variant of its kind selects only the resources of that variant.
     public static final Type<ClusterSpec, ClusterStatus> CLUSTER =
             new Type<>(Kind.CLUSTER, ClusterSpec.class, ClusterStatus.class);
+    public static final Type<OwnClusterSpec, ClusterStatus> OWN_CLUSTER =
+            new Type<>(Kind.CLUSTER, OwnClusterSpec.class, ClusterStatus.class);
     public static final Type<NodeSpec, NodeStatus> NODE =
             new Type<>(Kind.NODE, NodeSpec.class, NodeStatus.class);
     public static final Type<JoinStringSpec, JoinStringStatus> JOIN_STRING =
@@ -23,6 +26,8 @@ public record Type<S extends Spec, T extends Status>(Kind kind, Class<S> spec, C
             new Type<>(Kind.FLAVOR, FlavorSpec.class, NoStatus.class);
     public static final Type<InstanceSpec, InstanceStatus> INSTANCE =
             new Type<>(Kind.INSTANCE, InstanceSpec.class, InstanceStatus.class);
+    public static final Type<ContainerSpec, InstanceStatus> CONTAINER =
+            new Type<>(Kind.INSTANCE, ContainerSpec.class, InstanceStatus.class);
     public static final Type<KeypairSpec, NoStatus> KEYPAIR =
             new Type<>(Kind.KEYPAIR, KeypairSpec.class, NoStatus.class);
     public static final Type<NetworkSpec, NoStatus> NETWORK =

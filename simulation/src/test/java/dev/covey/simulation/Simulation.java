@@ -1,6 +1,7 @@
 package dev.covey.simulation;
 
 import dev.covey.master.dispatch.MasterList;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -157,7 +158,7 @@ public final class Simulation {
         }
         seed().create(
                         name,
-                        new InstanceSpec(
+                        new ContainerSpec(
                                 "web",
                                 "small",
                                 true,

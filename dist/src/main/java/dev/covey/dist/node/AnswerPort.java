@@ -7,7 +7,6 @@ import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.server.Bounds;
 import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.rows.ChallengeAnswers;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -53,9 +52,8 @@ final class AnswerPort implements AutoCloseable {
     /** Opens or closes it as the settings say by now. */
     synchronized void look() {
         boolean wanted =
-                reader.local().list(Type.CLUSTER).stream()
+                reader.local().list(Type.OWN_CLUSTER).stream()
                         .map(Resource::spec)
-                        .filter(ClusterSpec::self)
                         .anyMatch(cluster -> cluster.acme().isPresent());
         if (!wanted) {
             close();

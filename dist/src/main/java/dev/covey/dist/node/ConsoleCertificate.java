@@ -59,9 +59,8 @@ final class ConsoleCertificate {
                         .map(Resource::spec)
                         .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));
         Stream<String> stable =
-                resources.list(Type.CLUSTER).stream()
-                        .filter(cluster -> cluster.spec().self())
-                        .flatMap(cluster -> cluster.spec().reached().hosts().stream());
+                resources.list(Type.OWN_CLUSTER).stream()
+                        .flatMap(cluster -> cluster.spec().stableAddress().hosts().stream());
         return Stream.of(told, known, stable).flatMap(hosts -> hosts).collect(Collectors.toSet());
     }
 

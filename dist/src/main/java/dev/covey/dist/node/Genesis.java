@@ -3,11 +3,11 @@ package dev.covey.dist.node;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Permission;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Draft;
@@ -33,7 +33,7 @@ final class Genesis {
         Draft draft = new Draft(view);
         draft.create(
                 Meta.first(node.clusterId(), node.clusterName(), now),
-                ClusterSpec.first(node.clusterName()));
+                OwnClusterSpec.initial(node.clusterName()));
         draft.create(Meta.first(node.nodeId(), node.name(), now), first(node, keyPin));
         draft.create(
                 Meta.first(ids.id(), "admin", now),

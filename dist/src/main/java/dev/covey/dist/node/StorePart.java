@@ -2,9 +2,9 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.Endpoint;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.tls.ExpectedPeer;
@@ -57,9 +57,9 @@ final class StorePart implements MemberPart {
                         Home.etcd(),
                         view ->
                                 new Resources(view, decoded)
-                                        .get(Type.CLUSTER, node.clusterId())
+                                        .get(Type.OWN_CLUSTER, node.clusterId())
                                         .map(cluster -> cluster.spec().electionTimeout())
-                                        .orElse(ClusterSpec.DEFAULT_ELECTION_TIMEOUT));
+                                        .orElse(OwnClusterSpec.DEFAULT_ELECTION_TIMEOUT));
         try (Closing closing = new Closing()) {
             store = closing.add(new EtcdStore(config, new Peers(), around.clock(), around.ids()));
             store.start();

@@ -73,8 +73,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
     private static NodeFile node(
             Archive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
         String cluster =
-                resources(archive.state()).list(Type.CLUSTER).stream()
-                        .filter(each -> each.spec().self())
+                resources(archive.state()).list(Type.OWN_CLUSTER).stream()
                         .findFirst()
                         .orElseThrow()
                         .name();

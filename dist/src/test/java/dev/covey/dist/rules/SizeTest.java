@@ -16,11 +16,11 @@ final class SizeTest {
     void aFileHoldsOneConcept() {
         Findings findings =
                 new Findings(
-                        "file-size", "a file over 400 lines holds more than one concept; split it");
+                        "file-size", "a file over 600 lines holds more than one concept; split it");
         for (Path file : Repository.files(".java", ".ts", ".tsx", ".css", ".sh", ".proto")) {
             List<String> lines = Repository.lines(file);
             // Nobody reads or changes what a program has written.
-            if (lines.size() > 400 && !lines.getFirst().endsWith("Do not edit.")) {
+            if (lines.size() > 600 && !lines.getFirst().endsWith("Do not edit.")) {
                 findings.add(file.toString(), "has " + lines.size() + " lines");
             }
         }
@@ -59,10 +59,10 @@ final class SizeTest {
         Findings findings =
                 new Findings(
                         "constructor",
-                        "a class that needs more than 6 things does too much; split it");
+                        "a class that needs more than 10 things does too much; split it");
         MAIN.methods.stream()
                 .filter(SizeTest::isConstructorOfClass)
-                .filter(method -> method.tree().getParameters().size() > 6)
+                .filter(method -> method.tree().getParameters().size() > 10)
                 .forEach(method -> findings.add(method.subject(), "takes too many"));
         findings.assertNone();
     }

@@ -113,7 +113,7 @@ public final class Tenure {
     private boolean isWanted(VirtualIp ip) {
         return new Resources(store.view())
                 .ownCluster()
-                .flatMap(c -> c.spec().reached().virtualIp())
+                .flatMap(c -> c.spec().stableAddress().virtualIp())
                 .filter(ip::equals)
                 .isPresent();
     }

@@ -8,8 +8,8 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.control.operations.Job;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -81,11 +81,8 @@ public final class BackupJob implements Job {
     }
 
     private String save(JobContext context) throws InterruptedException {
-        Resource<ClusterSpec, ClusterStatus> cluster =
-                context.resources().list(Type.CLUSTER).stream()
-                        .filter(each -> each.spec().self())
-                        .findFirst()
-                        .orElseThrow();
+        Resource<OwnClusterSpec, ClusterStatus> cluster =
+                context.resources().list(Type.OWN_CLUSTER).stream().findFirst().orElseThrow();
         BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
         String row = cluster.key().specRow();
         Optional<String> elsewhere =

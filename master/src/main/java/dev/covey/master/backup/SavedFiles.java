@@ -4,7 +4,7 @@ import dev.covey.master.backup.archive.ArchiveName;
 import dev.covey.master.backup.place.Place;
 import dev.covey.master.command.Seals;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.ClusterSpec;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -34,7 +34,7 @@ public record SavedFiles(Places places, Seals seals) {
     }
 
     /** Those of a cluster in its usual place; none if it has no such place. */
-    public Found of(Resource<ClusterSpec, ?> cluster) {
+    public Found of(Resource<OwnClusterSpec, ?> cluster) {
         Optional<BackupSchedule> schedule = cluster.spec().backups();
         if (schedule.isEmpty()) {
             return new Found(List.of(), "");

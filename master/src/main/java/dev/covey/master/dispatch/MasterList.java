@@ -25,7 +25,7 @@ public final class MasterList {
     public static Masters of(Resources resources, Optional<String> active) {
         List<String> stable =
                 resources.ownCluster().stream()
-                        .flatMap(c -> c.spec().reached().direct().stream())
+                        .flatMap(c -> c.spec().stableAddress().direct().stream())
                         .toList();
         return Masters.newBuilder()
                 .setRevision(resources.view().revision())

@@ -2,13 +2,13 @@ package dev.covey.master.dispatch;
 
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec.Entrance.Protocol;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -68,7 +68,9 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                                 .map(balancer -> balancer(balancer, resources));
                 case SEGMENT -> resources.get(Type.SEGMENT, key.id()).map(Placing::segment);
                 default ->
-                        resources.get(Type.INSTANCE, key.id()).flatMap(i -> instance(i, resources));
+                        resources
+                                .get(Type.CONTAINER, key.id())
+                                .flatMap(i -> instance(i, resources));
             };
         } catch (ProblemException e) {
             LOG.error("{} is left out: {}", key, e.problem().message());
@@ -108,7 +110,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                 BalancerItem.newBuilder()
                         .setId(balancer.id())
                         .setGeneration(balancer.meta().generation())
-                        .setPort(spec.entrance().port())
+                        .setPort(spec.entrance().port().orElseThrow())
                         .setHttp(spec.entrance().protocol() == Protocol.HTTP)
                         .setHealthPath(spec.entrance().healthPath())
                         .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
@@ -170,16 +172,15 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
     }
 
     private Optional<Placed> instance(
-            Resource<InstanceSpec, InstanceStatus> instance, Resources resources) {
+            Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
         return instance.status()
-                .filter(_ -> !instance.spec().isAbroad())
                 .map(InstanceStatus::node)
                 .filter(node -> !node.isEmpty())
                 .map(node -> new Placed(node, known(instance, resources)));
     }
 
     /** An instance is never left out: its worker would take it for deleted, disk and all. */
-    private Item known(Resource<InstanceSpec, InstanceStatus> instance, Resources resources) {
+    private Item known(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
         try {
             return item(instance, resources);
         } catch (ProblemException e) {
@@ -199,8 +200,8 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
     }
 
     /** Neither the image nor the flavor is changed or deleted while there are instances of it. */
-    private Item item(Resource<InstanceSpec, InstanceStatus> instance, Resources resources) {
-        InstanceSpec spec = instance.spec();
+    private Item item(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
+        ContainerSpec spec = instance.spec();
         ImageSpec image = resources.need(Type.IMAGE, spec.image()).spec();
         var flavor = resources.need(Type.FLAVOR, spec.flavor()).spec();
         InstanceItem.Builder item =
@@ -242,7 +243,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
         return Item.newBuilder().setKey(instance.key().toString()).setInstance(item).build();
     }
 
-    private static boolean isMoving(Resource<InstanceSpec, InstanceStatus> instance) {
+    private static boolean isMoving(Resource<ContainerSpec, InstanceStatus> instance) {
         return instance.status()
                 .filter(status -> status.state() == InstanceStatus.State.MOVING)
                 .isPresent();

@@ -1,9 +1,9 @@
 package dev.covey.master.dns;
 
 import dev.covey.master.dispatch.Opener;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DnsName;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.runtime.control.Effector;
 import dev.covey.runtime.control.Scope;
@@ -35,10 +35,10 @@ public final class Publisher {
 
     private String publish(PublishEffect effect, Scope scope, Store store)
             throws InterruptedException {
-        Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
                 new Resources(store.view()).ownCluster();
         Optional<DnsName> settings =
-                cluster.flatMap(c -> c.spec().reached().dnsName())
+                cluster.flatMap(c -> c.spec().stableAddress().dnsName())
                         .flatMap(now -> now.of(effect.name()));
         if (settings.isEmpty()) {
             return "nobody wants it any more";

@@ -88,9 +88,8 @@ public final class ZoneServer implements AutoCloseable {
     }
 
     private static Optional<DnsZone> zone(Resources resources) {
-        return resources.list(Type.CLUSTER).stream()
-                .filter(cluster -> cluster.spec().self())
-                .flatMap(cluster -> cluster.spec().reached().dnsZone().stream())
+        return resources.list(Type.OWN_CLUSTER).stream()
+                .flatMap(cluster -> cluster.spec().stableAddress().dnsZone().stream())
                 .findFirst();
     }
 

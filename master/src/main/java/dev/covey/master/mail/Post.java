@@ -1,9 +1,9 @@
 package dev.covey.master.mail;
 
 import dev.covey.master.dispatch.Opener;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -41,7 +41,7 @@ public final class Post {
         return Effector.blocking(
                 threads,
                 (effect, scope) -> {
-                    Resource<ClusterSpec, ClusterStatus> cluster =
+                    Resource<OwnClusterSpec, ClusterStatus> cluster =
                             new Resources(store.view()).ownCluster().orElseThrow();
                     scope.confirmNow();
                     return send(cluster, ((MailEffect) effect).letter());
@@ -53,7 +53,7 @@ public final class Post {
      *
      * @return what the server said to it
      */
-    public String send(Resource<ClusterSpec, ClusterStatus> cluster, Letter letter)
+    public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, Letter letter)
             throws InterruptedException {
         MailSettings settings = cluster.spec().mail().orElseThrow(Post::notSetUp);
         String password =

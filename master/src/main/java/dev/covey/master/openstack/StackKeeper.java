@@ -148,8 +148,8 @@ public final class StackKeeper {
                 cloud.publicNetwork(),
                 cloud.dnsZone(),
                 cluster.dnsName(),
-                cluster.vpn().isPresent() ? 0 : entrance.port(),
-                cluster.vpn().isPresent() ? Crew.PORT : entrance.inside(),
+                cluster.vpn().isPresent() ? 0 : entrance.port().orElseThrow(),
+                cluster.vpn().isPresent() ? Crew.PORT : entrance.inside().orElseThrow(),
                 entrance.protocol() == Protocol.HTTP,
                 entrance.healthPath());
     }

@@ -54,8 +54,7 @@ public final class BirthJob implements Job {
     public String run(JobContext context) {
         Map<String, String> given = context.spec().parameters();
         String console =
-                context.resources().list(Type.CLUSTER).stream()
-                        .filter(cluster -> cluster.spec().self())
+                context.resources().list(Type.OWN_CLUSTER).stream()
                         .map(Resource::name)
                         .findFirst()
                         .orElseThrow();

@@ -8,6 +8,7 @@ import dev.covey.master.rows.ElasticState.Presence;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -121,7 +122,8 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
                                         i.spec()
                                                 .owner()
                                                 .filter(o -> o.cluster().equals(id))
-                                                .filter(o -> o.version() == spec.version())
+                                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                                .filter(version -> version == spec.version())
                                                 .isPresent())
                         .map(i -> state.seen().get(i.id()))
                         .filter(seen -> seen != null && seen.presence() == Presence.ANSWERING)

@@ -1,5 +1,6 @@
 package dev.covey.master.scheduler;
 
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
@@ -50,7 +51,7 @@ public record Need(
     }
 
     /** That of an instance. */
-    public static Need of(InstanceSpec instance, FlavorSpec flavor) {
+    public static Need of(ContainerSpec instance, FlavorSpec flavor) {
         return new Need(
                 flavor.cpuMillis(),
                 flavor.memoryBytes(),

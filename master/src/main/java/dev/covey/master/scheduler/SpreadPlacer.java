@@ -97,7 +97,11 @@ public final class SpreadPlacer {
             if (cluster(instance.spec()).equals(Optional.of(cluster))
                     && workers.isOpen(worker)
                     && !state.leaving().containsKey(instance.id())) {
-                int version = instance.spec().owner().orElseThrow().version();
+                int version =
+                        instance.spec()
+                                .owner()
+                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                .orElseThrow();
                 boolean outdated = rolling.filter(spec -> spec.version() != version).isPresent();
                 group.add(worker, !outdated && !state.spread().isMoving(instance.id()));
             }

@@ -1,7 +1,7 @@
 package dev.covey.master.scheduler;
 
 import dev.covey.master.rows.ObservedNode;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -39,7 +39,7 @@ public final class Workers {
         resources
                 .list(Type.LOAD_BALANCER)
                 .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
-        resources.list(Type.INSTANCE).forEach(this::take);
+        resources.list(Type.CONTAINER).forEach(this::take);
     }
 
     /** A scheduler that begins with what is placed. */
@@ -54,7 +54,7 @@ public final class Workers {
     }
 
     /** What an instance needs. */
-    public Need need(InstanceSpec instance) {
+    public Need need(ContainerSpec instance) {
         return Need.of(instance, resources.need(Type.FLAVOR, instance.flavor()).spec());
     }
 
@@ -62,7 +62,7 @@ public final class Workers {
         Optional.ofNullable(hosts.get(node)).ifPresent(host -> host.occupy(port));
     }
 
-    private void take(Resource<InstanceSpec, InstanceStatus> instance) {
+    private void take(Resource<ContainerSpec, InstanceStatus> instance) {
         instance.status()
                 .map(InstanceStatus::node)
                 .flatMap(node -> Optional.ofNullable(hosts.get(node)))

@@ -1,8 +1,8 @@
 package dev.covey.master.webhook;
 
 import dev.covey.master.dispatch.Opener;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -34,7 +34,7 @@ public record Messenger(Opener opener, InstantSource time) {
         return Effector.blocking(
                 threads,
                 (effect, scope) -> {
-                    Resource<ClusterSpec, ClusterStatus> cluster =
+                    Resource<OwnClusterSpec, ClusterStatus> cluster =
                             new Resources(store.view()).ownCluster().orElseThrow();
                     scope.confirmNow();
                     return send(cluster, ((WebhookEffect) effect).message());
@@ -47,7 +47,7 @@ public record Messenger(Opener opener, InstantSource time) {
      * @return what was answered
      * @throws ProblemException if it was refused, or nobody answered
      */
-    public String send(Resource<ClusterSpec, ClusterStatus> cluster, Message message)
+    public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, Message message)
             throws InterruptedException {
         WebhookSettings settings = cluster.spec().webhook().orElseThrow(Messenger::notSetUp);
         Target target = Target.opened(opener.open(cluster.key().specRow(), settings.target()));

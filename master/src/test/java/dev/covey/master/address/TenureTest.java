@@ -60,7 +60,7 @@ class TenureTest {
     private CompletionStage<String> held() {
         bench.seed.cluster("c");
         bench.seed.change(
-                Type.CLUSTER,
+                Type.OWN_CLUSTER,
                 "c",
                 spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
         bench.settle();
@@ -82,7 +82,7 @@ class TenureTest {
         for (String step : new String[] {"check", "hold PT3S", "announce", "hold PT3S"}) {
             assertThat(done.take()).isEqualTo(step);
         }
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.with(StableAddress.NONE));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE));
         assertThat(end.toCompletableFuture().join()).isEqualTo("given up");
         assertThat(done).endsWith("release");
     }

@@ -64,7 +64,7 @@ final class BackupsApiTest {
         assertThat(root.patch(BACKUPS, "{\"keep\": 3}").status()).isEqualTo(200);
         var schedule =
                 new Resources(rig.store.view())
-                        .list(Type.CLUSTER)
+                        .list(Type.OWN_CLUSTER)
                         .getFirst()
                         .spec()
                         .backups()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.rows.InstanceFailure;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -33,7 +34,7 @@ final class InstanceConsoleTest {
     @BeforeEach
     void place() {
         InstanceSpec spec =
-                new InstanceSpec(
+                new ContainerSpec(
                         "i",
                         "f",
                         true,

@@ -98,7 +98,7 @@ class BackupsTest {
                         keep,
                         Seed.sealed(PASSPHRASE),
                         Optional.empty());
-        bench.seed.change(Type.CLUSTER, CLUSTER, spec -> spec.with(schedule));
+        bench.seed.change(Type.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
     }
 

@@ -2,6 +2,7 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -28,7 +29,7 @@ class DispatchInstanceTest {
                 .create("small", new FlavorSpec(1000, 1L << 30, 0))
                 .create(
                         "db",
-                        new InstanceSpec(
+                        new ContainerSpec(
                                 "web",
                                 "small",
                                 true,

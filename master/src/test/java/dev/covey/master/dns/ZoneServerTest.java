@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.model.ClientPolicy;
-import dev.covey.model.ClusterSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.DnsZone;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
@@ -39,6 +40,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +90,7 @@ class ZoneServerTest {
     }
 
     private void zone(Optional<DnsZone> zone) {
-        seed.change(Type.CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsZone(zone)));
+        seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsZone(zone)));
         server.look();
     }
 
@@ -127,7 +129,7 @@ class ZoneServerTest {
         node("w2", "10.0.0.5", NodeStatus.State.READY, Role.WORKER);
         ElasticSpec shop =
                 new ElasticSpec(
-                        new InstanceSpec(
+                        new ContainerSpec(
                                 "i",
                                 "f",
                                 true,
@@ -140,8 +142,8 @@ class ZoneServerTest {
                         1,
                         new Scale(1, 1, 0.7, 0.2),
                         new ElasticSpec.Entrance(
-                                80,
-                                80,
+                                OptionalInt.of(80),
+                                OptionalInt.of(80),
                                 ElasticSpec.Entrance.Protocol.HTTP,
                                 "",
                                 443,
@@ -149,7 +151,7 @@ class ZoneServerTest {
                                 0,
                                 ClientPolicy.DEFAULT),
                         ElasticSpec.Rollout.LAZY);
-        seed.create("shop", ClusterSpec.elastic(shop));
+        seed.create("shop", new ElasticClusterSpec(shop));
         seed.create(
                 "b1",
                 new LoadBalancerSpec("shop", "w1", shop.entrance(), List.of(), List.of(), ""));

@@ -3,9 +3,9 @@ package dev.covey.master.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Sealed;
@@ -35,7 +35,7 @@ final class PostTest {
         server.close();
     }
 
-    private Resource<ClusterSpec, ClusterStatus> cluster() {
+    private Resource<OwnClusterSpec, ClusterStatus> cluster() {
         MailSettings settings =
                 new MailSettings(
                         "127.0.0.1",
@@ -47,8 +47,8 @@ final class PostTest {
                         List.of("ops@example.org"));
         new Seed(store)
                 .cluster("c")
-                .change(Type.CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
-        return new Resources(store.view()).need(Type.CLUSTER, "c");
+                .change(Type.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
+        return new Resources(store.view()).need(Type.OWN_CLUSTER, "c");
     }
 
     private String send(Duration bound) throws InterruptedException {

@@ -6,12 +6,12 @@ import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.master.telemetry.NodeFigures.Beat;
 import dev.covey.master.telemetry.NodeFigures.InboundFigures;
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
 import dev.covey.model.Type;
@@ -62,7 +62,7 @@ public final class Village {
     public Village() {
         seed.create(
                 "village",
-                ClusterSpec.first("")
+                OwnClusterSpec.initial("")
                         .withSettings("Village VPN", "https://example.com/?a=ü", Optional.empty()));
         seed.node("m1", Role.MASTER);
     }

@@ -54,6 +54,7 @@ public final class Json {
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
+                    .addModule(StoredFormats.module())
                     .annotationIntrospector(new EnumWords());
         }
     }

@@ -1,9 +1,9 @@
 package dev.covey.runtime.resource;
 
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -48,7 +48,9 @@ public final class Resources {
             Type<S, T> type, String id) {
         Key key = new Key(type.kind(), id);
         return view.get(key.specRow())
-                .map(row -> typed(decoded.read(key, row, view.get(key.statusRow()))));
+                .map(row -> decoded.read(key, row, view.get(key.statusRow())))
+                .filter(resource -> type.spec().isInstance(resource.spec()))
+                .map(Resources::typed);
     }
 
     /** The resource with this id; absent is refused. */
@@ -72,8 +74,8 @@ public final class Resources {
     }
 
     /** The cluster that this store belongs to; empty while it is being founded. */
-    public Optional<Resource<ClusterSpec, ClusterStatus>> ownCluster() {
-        return list(Type.CLUSTER).stream().filter(c -> c.spec().self()).findFirst();
+    public Optional<Resource<OwnClusterSpec, ClusterStatus>> ownCluster() {
+        return list(Type.OWN_CLUSTER).stream().findFirst();
     }
 
     /** All resources of a kind, ordered by id. */
@@ -84,7 +86,10 @@ public final class Resources {
         List<Resource<S, T>> all = new ArrayList<>();
         for (Row row : view.list(Key.specPrefix(kind))) {
             Optional<Row> status = Optional.ofNullable(statuses.get(row.id()));
-            all.add(typed(decoded.read(new Key(kind, row.id()), row, status)));
+            Resource<Spec, Status> resource = decoded.read(new Key(kind, row.id()), row, status);
+            if (type.spec().isInstance(resource.spec())) {
+                all.add(typed(resource));
+            }
         }
         return Collections.unmodifiableList(all);
     }

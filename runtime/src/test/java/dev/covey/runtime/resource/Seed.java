@@ -1,6 +1,5 @@
 package dev.covey.runtime.resource;
 
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -8,6 +7,7 @@ import dev.covey.model.Link;
 import dev.covey.model.MailSettings;
 import dev.covey.model.Meta;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Ports;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
@@ -60,7 +60,7 @@ public final class Seed {
 
     /** The cluster's own row. */
     public Seed cluster(String id) {
-        return create(id, ClusterSpec.first(""));
+        return create(id, OwnClusterSpec.initial(""));
     }
 
     /** Has a cluster send mail through this machine. */
@@ -74,7 +74,7 @@ public final class Seed {
                         Optional.empty(),
                         "covey@example.org",
                         List.of(to));
-        return change(Type.CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
+        return change(Type.OWN_CLUSTER, cluster, spec -> spec.with(Optional.of(settings)));
     }
 
     /** A node on an address of its own. */

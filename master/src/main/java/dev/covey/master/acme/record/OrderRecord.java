@@ -3,8 +3,8 @@ package dev.covey.master.acme.record;
 import dev.covey.master.command.work.Attempts;
 import dev.covey.master.rows.PublicCertificate;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
@@ -40,14 +40,13 @@ public record OrderRecord(
 
     /** As the store has it. */
     public static OrderRecord of(Resources resources) {
-        Optional<ClusterSpec> cluster =
-                resources.list(Type.CLUSTER).stream()
-                        .map(Resource::spec)
-                        .filter(ClusterSpec::self)
-                        .findFirst();
+        Optional<OwnClusterSpec> cluster =
+                resources.list(Type.OWN_CLUSTER).stream().map(Resource::spec).findFirst();
         return new OrderRecord(
-                cluster.flatMap(ClusterSpec::acme),
-                names(resources, cluster.map(ClusterSpec::reached).orElse(StableAddress.NONE)),
+                cluster.flatMap(OwnClusterSpec::acme),
+                names(
+                        resources,
+                        cluster.map(OwnClusterSpec::stableAddress).orElse(StableAddress.NONE)),
                 PublicCertificate.of(resources.view()),
                 Attempts.of(resources, each -> each.spec().type().equals(AcmeSettings.OPERATION)));
     }

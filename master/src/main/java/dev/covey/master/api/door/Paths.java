@@ -3,6 +3,7 @@ package dev.covey.master.api.door;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -51,7 +52,7 @@ final class Paths {
                                                         Kind.CLUSTER,
                                                         id.substring(
                                                                 0, Math.min(id.length(), 64)))));
-        if (!cluster.spec().self()) {
+        if (!(cluster.spec() instanceof OwnClusterSpec)) {
             boolean below = segments.size() > ID + 1;
             boolean elsewhere = below && cluster.spec().remote().isPresent();
             return new Way(segments, elsewhere ? Optional.of(cluster) : Optional.empty());

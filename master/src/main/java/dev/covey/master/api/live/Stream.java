@@ -8,6 +8,7 @@ import dev.covey.master.api.shape.Shapes;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
 import dev.covey.model.Type;
@@ -188,7 +189,7 @@ final class Stream {
         Resources resources = reader.local();
         Shapes shapes = new Shapes(resources, live);
         for (var cluster : resources.list(Type.CLUSTER)) {
-            if (!cluster.spec().self()) {
+            if (!(cluster.spec() instanceof OwnClusterSpec)) {
                 sse.send(name(Kind.CLUSTER, "put"), revision, shapes.of(cluster));
             }
         }

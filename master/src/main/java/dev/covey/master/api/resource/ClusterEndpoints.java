@@ -13,9 +13,9 @@ import dev.covey.master.api.live.Streams;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.fleet.ChangeCluster;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -102,7 +102,7 @@ public final class ClusterEndpoints {
     }
 
     /** The cluster that this store belongs to. */
-    static Resource<ClusterSpec, ClusterStatus> self(Resources resources) {
+    static Resource<OwnClusterSpec, ClusterStatus> self(Resources resources) {
         return resources
                 .ownCluster()
                 .orElseThrow(

@@ -209,10 +209,11 @@ public final class ElasticClusters {
                         ? "Its cloud stack is deleted, including its address and DNS name."
                         : elastic.isFronted()
                                 ? "Port %d is released on the workers that load-balance it."
+                                        .formatted(elastic.entrance().port().orElseThrow())
                                 : "Users are served by the other workers of its route.";
         plan.putArray("effects")
                 .add("Its instances are stopped and their disks are deleted.")
-                .add(entrance.formatted(elastic.entrance().port()));
+                .add(entrance);
         return plan;
     }
 

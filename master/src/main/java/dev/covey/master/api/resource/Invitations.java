@@ -85,7 +85,7 @@ public final class Invitations {
         int port = resources.need(Type.NODE, self).spec().ports().https();
         Stream<Endpoint> stable =
                 resources.ownCluster().stream()
-                        .flatMap(c -> c.spec().reached().endpoints(port).stream());
+                        .flatMap(c -> c.spec().stableAddress().endpoints(port).stream());
         return Stream.concat(now, stable).distinct().limit(JoinString.MOST_MASTERS).toList();
     }
 

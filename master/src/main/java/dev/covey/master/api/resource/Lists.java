@@ -12,6 +12,7 @@ import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.Shapes;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
@@ -63,7 +64,9 @@ public final class Lists {
                 : ids.stream()
                         .sorted(
                                 Comparator.comparing(
-                                        id -> !resources.need(Type.CLUSTER, id).spec().self()))
+                                        id ->
+                                                !(resources.need(Type.CLUSTER, id).spec()
+                                                        instanceof OwnClusterSpec)))
                         .toList();
     }
 

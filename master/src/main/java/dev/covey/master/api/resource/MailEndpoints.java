@@ -14,9 +14,9 @@ import dev.covey.master.command.fleet.MailInput;
 import dev.covey.master.command.fleet.SetMail;
 import dev.covey.master.mail.Letter;
 import dev.covey.master.mail.Post;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings.Security;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -81,7 +81,7 @@ public final class MailEndpoints {
         return new SetMail(self().id(), call.ifMatch(), input, seals);
     }
 
-    private Resource<ClusterSpec, ClusterStatus> self() {
+    private Resource<OwnClusterSpec, ClusterStatus> self() {
         return ClusterEndpoints.self(desk.reader().local());
     }
 
@@ -103,7 +103,7 @@ public final class MailEndpoints {
     }
 
     private Response test(Call call) {
-        Resource<ClusterSpec, ClusterStatus> cluster = self();
+        Resource<OwnClusterSpec, ClusterStatus> cluster = self();
         Letter letter =
                 new Letter(
                         "test-" + call.requestId(),

@@ -14,10 +14,10 @@ import dev.covey.master.command.fleet.SetWebhook;
 import dev.covey.master.webhook.Message;
 import dev.covey.master.webhook.Messenger;
 import dev.covey.master.webhook.Target;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -93,7 +93,7 @@ public final class WebhookEndpoints {
         return new SetWebhook(self().id(), call.ifMatch(), target, severity, seals);
     }
 
-    private Resource<ClusterSpec, ClusterStatus> self() {
+    private Resource<OwnClusterSpec, ClusterStatus> self() {
         return ClusterEndpoints.self(desk.reader().local());
     }
 

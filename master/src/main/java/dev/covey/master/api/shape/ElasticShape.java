@@ -6,6 +6,7 @@ import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.BalancerDrain;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -18,6 +19,7 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.Words;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
@@ -122,10 +124,22 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         Substance substance = new Substance(resources);
         substance.write(shape, member);
         substance.given(shape, member);
-        Shapes.texts(shape, "command", member.command());
         Shapes.texts(
-                shape, "environment", member.environment().keySet().stream().sorted().toList());
-        shape.put("zone", member.wish().zone());
+                shape, "command", member.container().map(ContainerSpec::command).orElse(List.of()));
+        Shapes.texts(
+                shape,
+                "environment",
+                member
+                        .container()
+                        .map(ContainerSpec::environment)
+                        .orElse(Map.of())
+                        .keySet()
+                        .stream()
+                        .sorted()
+                        .toList());
+        shape.put(
+                "zone",
+                member.container().map(ContainerSpec::wish).orElse(InstanceSpec.Wish.NONE).zone());
         shape.put("minSize", spec.scale().least());
         shape.put("maxSize", spec.scale().most());
         shape.put("scaleOutThreshold", spec.scale().growAbove());
@@ -134,8 +148,8 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.put("fixedSize", spec.scale().fixed());
         Shapes.texts(shape, "schedules", spec.scale().periods());
         boolean isEntered = spec.vpn().isEmpty();
-        shape.put("port", isEntered ? spec.entrance().port() : 0);
-        shape.put("instancePort", isEntered ? spec.entrance().inside() : 0);
+        shape.put("port", isEntered ? spec.entrance().port().orElseThrow() : 0);
+        shape.put("instancePort", isEntered ? spec.entrance().inside().orElseThrow() : 0);
         shape.put("protocol", Words.of(spec.entrance().protocol()));
         shape.put("healthPath", spec.entrance().healthPath());
         shape.put("tlsPort", spec.entrance().tlsPort());
@@ -160,7 +174,8 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
             ElasticSpec spec,
             ElasticState state) {
         String node = instance.status().map(InstanceStatus::node).orElse("");
-        int version = instance.spec().owner().map(InstanceSpec.Owner::version).orElse(0);
+        int version =
+                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow();
         Optional<ElasticState.Seen> seen = Optional.ofNullable(state.seen().get(instance.id()));
         shape.put("id", instance.id());
         shape.put("name", instance.name());
@@ -193,7 +208,7 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.put("node", balancer.spec().node());
         shape.put("nodeName", node.map(Resource::name).orElse(""));
         shape.put("address", node.map(n -> n.spec().publicAddress()).orElse(""));
-        shape.put("port", balancer.spec().entrance().port());
+        shape.put("port", balancer.spec().entrance().port().orElseThrow());
         shape.put(
                 "serves",
                 balancer.spec().drain().isEmpty()
@@ -215,7 +230,7 @@ record ElasticShape(Resources resources, Telemetry telemetry) {
         shape.put("node", cloud);
         shape.put("nodeName", name(Type.CLOUD, cloud));
         shape.put("address", stack.domain().isEmpty() ? stack.address() : stack.domain());
-        shape.put("port", spec.entrance().port());
+        shape.put("port", spec.entrance().port().orElseThrow());
         shape.put("serves", !stack.address().isEmpty());
         shape.put("why", stack.why());
     }

@@ -11,6 +11,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.MailSettings;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Status;
@@ -39,24 +40,25 @@ final class FleetShapes {
         this.live = live;
     }
 
-    void cluster(ObjectNode shape, ClusterSpec cluster, Resource<?, ?> resource) {
-        shape.put("self", cluster.self());
+    void cluster(ObjectNode shape, ClusterSpec spec, Resource<?, ?> resource) {
+        OwnClusterSpec cluster =
+                spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
+        shape.put("self", spec instanceof OwnClusterSpec);
         shape.put("profileTitle", cluster.profileTitle());
         shape.put("supportUrl", cluster.supportUrl());
-        if (cluster.self()) {
+        if (spec instanceof OwnClusterSpec) {
             shape.put("electionTimeoutMillis", cluster.electionTimeout().toMillis());
         }
         shape.putPOJO("firewallPorts", cluster.firewallPorts());
         shape.put(
-                "caDigest",
-                cluster.remote().map(RemoteCluster::caDigest).orElseGet(live.caDigest()));
-        if (cluster.remote().isPresent()) {
-            RemoteShape.of(shape, cluster.remote().get(), live.sights().of(resource.id()));
+                "caDigest", spec.remote().map(RemoteCluster::caDigest).orElseGet(live.caDigest()));
+        if (spec.remote().isPresent()) {
+            RemoteShape.of(shape, spec.remote().get(), live.sights().of(resource.id()));
             return;
         }
-        if (cluster.elastic().isPresent()) {
+        if (spec.elastic().isPresent()) {
             new ElasticShape(resources, live.telemetry())
-                    .write(shape, cluster.elastic().get(), resource.id());
+                    .write(shape, spec.elastic().get(), resource.id());
             return;
         }
         cluster.mail().ifPresent(mail -> mail(shape.putObject("mail"), mail));

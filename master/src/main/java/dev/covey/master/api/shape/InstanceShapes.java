@@ -3,8 +3,10 @@ package dev.covey.master.api.shape;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.CloudSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;
@@ -16,6 +18,8 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.Words;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,18 +58,60 @@ record InstanceShapes(Resources resources) {
         substance.given(shape, instance);
         shape.put("address", instance.setting().address());
         shape.put("running", instance.running());
-        Shapes.texts(shape, "command", instance.command());
         Shapes.texts(
-                shape, "environment", instance.environment().keySet().stream().sorted().toList());
+                shape,
+                "command",
+                instance.container().map(ContainerSpec::command).orElse(List.of()));
+        Shapes.texts(
+                shape,
+                "environment",
+                instance
+                        .container()
+                        .map(ContainerSpec::environment)
+                        .orElse(Map.of())
+                        .keySet()
+                        .stream()
+                        .sorted()
+                        .toList());
         ArrayNode ports = shape.putArray("ports");
         instance.ports().forEach(port -> ports.add(Json.tree(port)));
-        shape.put("class", Words.of(instance.kind()));
+        shape.put(
+                "class",
+                Words.of(
+                        instance.container()
+                                .map(ContainerSpec::kind)
+                                .orElse(InstanceClass.REPLICA)));
         shape.put("cluster", instance.owner().map(InstanceSpec.Owner::cluster).orElse(""));
-        shape.put("node", instance.wish().node());
-        shape.put("zone", instance.wish().zone());
-        shape.put("apart", instance.wish().apart());
-        shape.put("together", instance.wish().together());
-        shape.put("prefer", instance.wish().prefer());
+        shape.put(
+                "node",
+                instance.container()
+                        .map(ContainerSpec::wish)
+                        .orElse(InstanceSpec.Wish.NONE)
+                        .node());
+        shape.put(
+                "zone",
+                instance.container()
+                        .map(ContainerSpec::wish)
+                        .orElse(InstanceSpec.Wish.NONE)
+                        .zone());
+        shape.put(
+                "apart",
+                instance.container()
+                        .map(ContainerSpec::wish)
+                        .orElse(InstanceSpec.Wish.NONE)
+                        .apart());
+        shape.put(
+                "together",
+                instance.container()
+                        .map(ContainerSpec::wish)
+                        .orElse(InstanceSpec.Wish.NONE)
+                        .together());
+        shape.put(
+                "prefer",
+                instance.container()
+                        .map(ContainerSpec::wish)
+                        .orElse(InstanceSpec.Wish.NONE)
+                        .prefer());
         InstanceStatus now =
                 resource.status()
                         .map(InstanceStatus.class::cast)
@@ -99,7 +145,7 @@ record InstanceShapes(Resources resources) {
         shape.put("cluster", balancer.cluster());
         shape.put("node", balancer.node());
         shape.put("nodeName", name(Type.NODE, balancer.node()));
-        shape.put("port", balancer.entrance().port());
+        shape.put("port", balancer.entrance().port().orElseThrow());
         shape.put("protocol", Words.of(balancer.entrance().protocol()));
         Optional<ObservedBalancer> observed = ObservedBalancer.of(resources.view(), id);
         shape.put(

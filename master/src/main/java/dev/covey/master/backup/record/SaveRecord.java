@@ -37,8 +37,7 @@ public record SaveRecord(
     /** As the store has it. */
     public static SaveRecord of(Resources resources) {
         return new SaveRecord(
-                resources.list(Type.CLUSTER).stream()
-                        .filter(cluster -> cluster.spec().self())
+                resources.list(Type.OWN_CLUSTER).stream()
                         .findFirst()
                         .flatMap(cluster -> cluster.spec().backups()),
                 resources.list(Type.OPERATION).stream()

@@ -57,12 +57,12 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
         ElasticSpec.Entrance entrance = elastic.entrance();
         boolean answers =
                 entrance.protocol() == ElasticSpec.Entrance.Protocol.HTTP
-                        && entrance.port() == HTTP;
+                        && entrance.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {
             throw Expect.conflict(
                     "no_http",
                     "Expected HTTP on port 80 for the ACME challenge, but cluster '%s' has port %d. Provide a certificate with --cert and --key."
-                            .formatted(of.name(), entrance.port()));
+                            .formatted(of.name(), entrance.port().orElseThrow()));
         }
         EntrancePorts.mustBeFree(moment.resources(), of.id(), elastic, true);
         Draft draft =

@@ -4,9 +4,9 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
@@ -37,11 +37,12 @@ public record ChangeAddress(
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old =
+                moment.resources().need(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
-        StableAddress next = change.apply(old.spec().reached());
+        StableAddress next = change.apply(old.spec().stableAddress());
         Draft draft = moment.draft();
-        if (!next.equals(old.spec().reached())) {
+        if (!next.equals(old.spec().stableAddress())) {
             draft.update(old, old.spec().with(next));
         }
         String audited = next.hosts().isEmpty() ? "none" : String.join(", ", next.hosts());

@@ -6,9 +6,9 @@ import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.BackupSchedule.BucketAccess;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -65,9 +65,10 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old =
+                moment.resources().need(Type.OWN_CLUSTER, cluster);
         BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), moment.now());
-        ClusterSpec spec = old.spec().with(schedule);
+        OwnClusterSpec spec = old.spec().with(schedule);
         return Drafted.of(
                 moment.draft().update(old, spec),
                 old.key(),

@@ -7,8 +7,11 @@ import dev.covey.master.command.Labels;
 import dev.covey.master.command.Moment;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.Meta;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
@@ -47,10 +50,14 @@ public record ChangeCluster(
         Expect.revision(old, revision);
         ClusterSpec was = old.spec();
         ClusterSpec spec =
-                was.withSettings(
-                        profileTitle.orElse(was.profileTitle()),
-                        supportUrl.orElse(was.supportUrl()),
-                        electionTimeoutMillis.or(was::electionTimeoutMillis));
+                switch (was) {
+                    case OwnClusterSpec own ->
+                            own.withSettings(
+                                    profileTitle.orElse(own.profileTitle()),
+                                    supportUrl.orElse(own.supportUrl()),
+                                    electionTimeoutMillis.or(own::electionTimeoutMillis));
+                    case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
+                };
         Meta next = labels.of(old.meta().named(name.orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {

@@ -12,7 +12,9 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.Endpoint;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.Meta;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
@@ -89,7 +91,7 @@ public record LinkCluster(
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         RemoteCluster remote =
                 new RemoteCluster(addresses, caDigest, Optional.of(seals.seal(row, token)));
-        ClusterSpec spec = ClusterSpec.linked(remote);
+        ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> draft.update(was, was.meta().named(name).next(), spec),
                 () -> draft.create(Meta.first(cluster, name, moment.now()), spec));
@@ -100,7 +102,7 @@ public record LinkCluster(
     }
 
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
-        if (old.spec().self()) {
+        if (old.spec() instanceof OwnClusterSpec) {
             throw Expect.conflict(
                     "own_cluster",
                     "Expected another cluster, but that address belongs to this one.");

@@ -5,10 +5,10 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.MailSettings;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
@@ -37,7 +37,8 @@ public record SetMail(String cluster, OptionalLong revision, Optional<MailInput>
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old =
+                moment.resources().need(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
         Optional<MailSettings> before = old.spec().mail();
         Optional<MailSettings> mail =

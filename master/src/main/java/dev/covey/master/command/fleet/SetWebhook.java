@@ -6,10 +6,10 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.webhook.Target;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
@@ -45,7 +45,8 @@ public record SetWebhook(
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<OwnClusterSpec, ClusterStatus> old =
+                moment.resources().need(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
         Optional<WebhookSettings> webhook =
                 target.map(

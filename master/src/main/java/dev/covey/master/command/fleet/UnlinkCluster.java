@@ -7,6 +7,7 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -43,7 +44,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
         if (forget) {
             draft.delete(old);
         } else if (!remote.archived()) {
-            draft.update(old, ClusterSpec.linked(remote.archive()));
+            draft.update(old, new LinkedClusterSpec(remote.archive()));
         }
         return Drafted.of(draft, old.key(), "name " + old.name());
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.model.Check;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec.Wish;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
@@ -22,7 +22,7 @@ final class Affinity {
     static Wish feasible(Resources resources, Wish wish) {
         Wish found = preferring(resources, wish.node().isEmpty() ? wish : at(resources, wish));
         if (!wish.together().isEmpty()) {
-            resources.list(Type.INSTANCE).stream()
+            resources.list(Type.CONTAINER).stream()
                     .filter(other -> other.spec().wish().together().equals(wish.together()))
                     .forEach(other -> agree(found, other));
         }
@@ -56,7 +56,7 @@ final class Affinity {
         return new Wish("", wish.zone(), wish.apart(), wish.together(), node.id());
     }
 
-    private static void agree(Wish wish, Resource<InstanceSpec, InstanceStatus> other) {
+    private static void agree(Wish wish, Resource<ContainerSpec, InstanceStatus> other) {
         Wish its = other.spec().wish();
         String like = "compatible with instance " + other.name();
         Check.that(agree(wish.node(), its.node()), "node", like, "another node");

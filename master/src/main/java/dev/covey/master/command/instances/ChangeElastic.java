@@ -10,6 +10,7 @@ import dev.covey.master.rows.ElasticState;
 import dev.covey.model.Check;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -94,7 +95,7 @@ public record ChangeElastic(
                         : moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {
             draft.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                    .update(old, next.next(), ClusterSpec.elastic(spec));
+                    .update(old, next.next(), new ElasticClusterSpec(spec));
         }
         return Drafted.of(
                 draft,

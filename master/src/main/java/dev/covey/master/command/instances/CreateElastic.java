@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.ClusterSpec;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -69,7 +69,7 @@ public record CreateElastic(
         EntrancePorts.mustBeFree(moment.resources(), cluster, spec, false);
         Draft draft = following(operation, name, cluster, spec).draft(moment).draft();
         draft.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                .create(Meta.first(cluster, name, moment.now()), ClusterSpec.elastic(spec));
+                .create(Meta.first(cluster, name, moment.now()), new ElasticClusterSpec(spec));
         return Drafted.of(draft, new Key(Kind.OPERATION, operation), "name " + name);
     }
 

@@ -5,6 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.network.Addresses;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -73,7 +74,7 @@ public record CreateInstance(
         Key key = new Key(Kind.INSTANCE, meta.id());
         Setting setting = setting(moment.resources(), key);
         InstanceSpec spec =
-                new InstanceSpec(
+                new ContainerSpec(
                         of.id(),
                         size.id(),
                         running,

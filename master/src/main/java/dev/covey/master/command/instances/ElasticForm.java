@@ -2,8 +2,10 @@ package dev.covey.master.command.instances;
 
 import dev.covey.model.Check;
 import dev.covey.model.ClientPolicy;
+import dev.covey.model.CloudServerSpec;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Entrance;
 import dev.covey.model.ElasticSpec.Rollout;
@@ -19,6 +21,7 @@ import dev.covey.model.json.Words;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -77,8 +80,6 @@ record ElasticForm(
         Replacing rollout,
         boolean rebalance) {
 
-    private static final int UNUSED_PORT = 1;
-
     /** How instances come by something new. */
     record Replacing(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
@@ -132,8 +133,10 @@ record ElasticForm(
                 member.setting().keypair(),
                 member.setting().privileges().capabilities(),
                 member.setting().privileges().maxProcesses(),
-                spec.vpn().isPresent() ? List.of() : member.command(),
-                member.wish().zone(),
+                spec.vpn().isPresent()
+                        ? List.of()
+                        : member.container().map(ContainerSpec::command).orElse(List.of()),
+                member.container().map(container -> container.wish().zone()).orElse(""),
                 spec.scale().least(),
                 spec.scale().most(),
                 spec.scale().growAbove(),
@@ -141,8 +144,8 @@ record ElasticForm(
                 spec.scale().scaleBy(),
                 spec.scale().fixed(),
                 spec.scale().periods(),
-                spec.entrance().port(),
-                spec.entrance().inside(),
+                spec.entrance().port().orElse(0),
+                spec.entrance().inside().orElse(0),
                 Words.of(spec.entrance().protocol()),
                 spec.entrance().healthPath(),
                 spec.entrance().tlsPort(),
@@ -154,7 +157,7 @@ record ElasticForm(
                 spec.dnsName(),
                 spec.bastion().isPresent(),
                 spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
-                spec.bastion().map(ElasticSpec.Bastion::port).orElse(0),
+                spec.bastion().map(bastion -> bastion.port().orElse(0)).orElse(0),
                 spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::blockTorrents).orElse(false),
@@ -205,7 +208,7 @@ record ElasticForm(
                 scale(),
                 new Entrance(
                         usedPort(),
-                        instancePort == 0 ? usedPort() : instancePort,
+                        instancePort == 0 ? usedPort() : OptionalInt.of(instancePort),
                         Words.parse("protocol", protocol, Entrance.Protocol.class),
                         healthPath,
                         tlsPort,
@@ -268,12 +271,15 @@ record ElasticForm(
                         : member.isAbroad()
                                 ? bastionImage
                                 : Images.whole(resources, bastionImage).id();
-        return Optional.of(new ElasticSpec.Bastion(image, bastionPort));
+        return Optional.of(
+                new ElasticSpec.Bastion(
+                        image,
+                        bastionPort == 0 ? OptionalInt.empty() : OptionalInt.of(bastionPort)));
     }
 
     /** Where nobody leads to them, each has ports of its own. */
-    private int usedPort() {
-        return port == 0 && !vpnRoute.isEmpty() ? UNUSED_PORT : port;
+    private OptionalInt usedPort() {
+        return port == 0 && !vpnRoute.isEmpty() ? OptionalInt.empty() : OptionalInt.of(port);
     }
 
     /** How many instances it says that there are to be. */
@@ -289,7 +295,7 @@ record ElasticForm(
     }
 
     private InstanceSpec onWorkers(Resources resources, ElasticSecrets.Kept secrets) {
-        return new InstanceSpec(
+        return new ContainerSpec(
                 Images.whole(resources, image).id(),
                 resources.find(Type.FLAVOR, flavor).id(),
                 true,
@@ -331,7 +337,7 @@ record ElasticForm(
                 "userData",
                 "none with vpnRoute in a cloud",
                 "some");
-        return InstanceSpec.abroad(
+        return new CloudServerSpec(
                 image,
                 flavor,
                 new Setting(

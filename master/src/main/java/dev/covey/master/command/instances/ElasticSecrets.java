@@ -1,6 +1,7 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Seals;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Sealed;
 import java.util.Map;
@@ -33,7 +34,9 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
         Optional<Sealed> was = before.flatMap(b -> b.setting().userData());
         return new Kept(
                 Environment.changed(
-                        before.map(InstanceSpec::environment).orElse(Map.of()),
+                        before.flatMap(InstanceSpec::container)
+                                .map(ContainerSpec::environment)
+                                .orElse(Map.of()),
                         environment,
                         row,
                         seals),

@@ -60,7 +60,7 @@ public final class EntrancePorts {
         if (!spec.isFronted()) {
             return List.of();
         }
-        int port = spec.entrance().port();
+        int port = spec.entrance().port().orElseThrow();
         return secure ? List.of(port, spec.entrance().tlsPort()) : List.of(port);
     }
 

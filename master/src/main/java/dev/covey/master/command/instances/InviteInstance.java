@@ -4,6 +4,8 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
@@ -69,9 +71,12 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
             String row =
                     new Key(Kind.CLUSTER, old.spec().owner().orElseThrow().cluster()).specRow();
             InstanceSpec invited =
-                    old.spec().isAbroad()
-                            ? old.spec().started(seals.seal(row, Crew.script(line)))
-                            : old.spec().started(Crew.LINE, seals.seal(row, line));
+                    switch (old.spec()) {
+                        case CloudServerSpec server ->
+                                server.started(seals.seal(row, Crew.script(line)));
+                        case ContainerSpec container ->
+                                container.started(Crew.LINE, seals.seal(row, line));
+                    };
             draft.create(Meta.first(id, "join-" + id.substring(0, 8), moment.now()), string)
                     .update(old, old.meta().next(), invited);
         }

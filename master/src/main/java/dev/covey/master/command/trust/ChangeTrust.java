@@ -5,9 +5,9 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.rows.ClusterTrust;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, Stri
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> cluster = Own.cluster(moment);
+        Resource<OwnClusterSpec, ClusterStatus> cluster = Own.cluster(moment);
         var row = moment.resources().view().get(ClusterTrust.ROW);
         if (!row.map(ClusterTrust::read).equals(before)) {
             throw Expect.conflict(

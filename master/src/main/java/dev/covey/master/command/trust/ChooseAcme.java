@@ -6,9 +6,9 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.rows.PublicCertificate;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record ChooseAcme(Optional<AcmeSettings> settings, OptionalLong revision)
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = Own.cluster(moment);
+        Resource<OwnClusterSpec, ClusterStatus> old = Own.cluster(moment);
         Expect.revision(old, revision);
         Draft draft = moment.draft().update(old, old.spec().withAcme(settings));
         if (settings.isEmpty()) {

@@ -1,8 +1,8 @@
 package dev.covey.master.command.trust;
 
 import dev.covey.master.command.Moment;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 
@@ -11,10 +11,7 @@ final class Own {
 
     private Own() {}
 
-    static Resource<ClusterSpec, ClusterStatus> cluster(Moment moment) {
-        return moment.resources().list(Type.CLUSTER).stream()
-                .filter(each -> each.spec().self())
-                .findFirst()
-                .orElseThrow();
+    static Resource<OwnClusterSpec, ClusterStatus> cluster(Moment moment) {
+        return moment.resources().list(Type.OWN_CLUSTER).stream().findFirst().orElseThrow();
     }
 }

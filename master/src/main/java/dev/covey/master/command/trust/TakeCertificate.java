@@ -5,9 +5,9 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.rows.PublicCertificate;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 
 /** Has all masters show a certificate to everybody; refused if nobody wants one any more. */
@@ -25,7 +25,7 @@ public record TakeCertificate(PublicCertificate certificate) implements Command 
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> cluster = Own.cluster(moment);
+        Resource<OwnClusterSpec, ClusterStatus> cluster = Own.cluster(moment);
         if (cluster.spec().acme().isEmpty()) {
             throw Expect.conflict(
                     "no_acme",

@@ -86,7 +86,8 @@ public final class DnsNameController implements Controller {
     public Plan reconcile(String key, Situation situation) {
         Optional<PublishedName> row = PublishedName.of(situation.view(), key);
         Resources resources = new Resources(situation.glance());
-        Optional<DnsName> own = resources.ownCluster().flatMap(c -> c.spec().reached().dnsName());
+        Optional<DnsName> own =
+                resources.ownCluster().flatMap(c -> c.spec().stableAddress().dnsName());
         Optional<Goal> goal = own.flatMap(name -> goal(key, name, resources, row));
         if (goal.isEmpty()) {
             return row.isEmpty()

@@ -66,7 +66,7 @@ public final class VirtualIpController implements Controller {
         Optional<VirtualIp> wanted =
                 new Resources(situation.glance())
                         .ownCluster()
-                        .flatMap(c -> c.spec().reached().virtualIp());
+                        .flatMap(c -> c.spec().stableAddress().virtualIp());
         if (wanted.isEmpty()) {
             return row.filter(held -> held.ip().isPresent())
                     .map(held -> write(held.ended(), situation, "there is no virtual IP any more"))

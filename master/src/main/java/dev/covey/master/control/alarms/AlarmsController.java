@@ -1,13 +1,13 @@
 package dev.covey.master.control.alarms;
 
 import dev.covey.master.mail.MailEffect;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -79,7 +79,7 @@ public final class AlarmsController implements Controller {
     @Override
     public Plan reconcile(String key, Situation situation) {
         Optional<Row> row = situation.view().get(ROW);
-        Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
                 new Resources(situation.glance())
                         .ownCluster()
                         .filter(c -> c.spec().mail().isPresent());
@@ -101,7 +101,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static Plan plan(
-            Round round, Resource<ClusterSpec, ClusterStatus> cluster, Situation situation) {
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
         if (round.isUnderWay()) {
             return goOn(round, cluster, situation);
         }
@@ -127,7 +127,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static Plan goOn(
-            Round round, Resource<ClusterSpec, ClusterStatus> cluster, Situation situation) {
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
         for (News news : situation.news()) {
             if (news instanceof News.Done) {
                 return write(
@@ -173,7 +173,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static MailEffect letter(
-            Round round, Resource<ClusterSpec, ClusterStatus> cluster, Situation situation) {
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
         return new MailEffect(ROW, Digest.of(alarms(round, situation), cluster));
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.control.alarms;
 
 import dev.covey.master.mail.Letter;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Words;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class Digest {
     /** What happened, and how the cluster is now. */
     static Letter of(
             List<Resource<EventSpec, NoStatus>> alarms,
-            Resource<ClusterSpec, ClusterStatus> cluster) {
+            Resource<OwnClusterSpec, ClusterStatus> cluster) {
         String lines =
                 alarms.stream().limit(MOST_LINES).map(Digest::line).collect(Collectors.joining());
         int more = alarms.size() - MOST_LINES;

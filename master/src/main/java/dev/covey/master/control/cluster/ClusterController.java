@@ -4,7 +4,6 @@ import dev.covey.master.acme.record.OrderRecord;
 import dev.covey.master.backup.record.SaveRecord;
 import dev.covey.master.rows.CertificateWarnings;
 import dev.covey.master.rows.ObservedNode;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.EventSpec;
@@ -14,6 +13,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Words;
@@ -82,7 +82,7 @@ public final class ClusterController implements Controller {
                 .orElse(Plan.later(OFTEN));
     }
 
-    private Plan plan(Resource<ClusterSpec, ClusterStatus> cluster, Situation situation) {
+    private Plan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
         List<Resource<NodeSpec, NodeStatus>> nodes = situation.resources().list(Type.NODE);
         List<String> warnings = new ArrayList<>(Warnings.of(nodes, health, cluster.status()));
         // Operations come and go all the time: what they say need not hold to the end.
@@ -152,7 +152,7 @@ public final class ClusterController implements Controller {
     private static void tell(
             Situation situation,
             Draft draft,
-            Resource<ClusterSpec, ClusterStatus> cluster,
+            Resource<OwnClusterSpec, ClusterStatus> cluster,
             ClusterStatus now) {
         Optional<ClusterStatus> before = cluster.status();
         String subject = cluster.key().toString();

@@ -29,7 +29,11 @@ final class FreePorts {
         now.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
         now.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
         now.list(Type.CLUSTER)
-                .forEach(c -> c.spec().elastic().ifPresent(e -> taken.add(e.entrance().port())));
+                .forEach(
+                        c ->
+                                c.spec()
+                                        .elastic()
+                                        .ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
         now.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
     }
 

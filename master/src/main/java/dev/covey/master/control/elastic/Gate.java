@@ -4,6 +4,7 @@ import dev.covey.master.control.elastic.ElasticController.Belongings;
 import dev.covey.master.network.Addresses;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Bastion;
 import dev.covey.model.InstanceClass;
@@ -65,7 +66,8 @@ record Gate(
     private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {
         Setting setting = spec.member().setting();
         boolean reached =
-                bastion.port() == 0 || instance.ports().getFirst().outside() == bastion.port();
+                bastion.port().isEmpty()
+                        || instance.ports().getFirst().outside() == bastion.port().getAsInt();
         return reached
                 && instance.image().equals(bastion.image())
                 && instance.setting().network().equals(setting.network())
@@ -75,17 +77,16 @@ record Gate(
     private void make(Bastion bastion, ElasticSpec spec, Draft draft) {
         String id = situation.id(cluster.id() + " bastion");
         Setting setting = spec.member().setting();
-        int port =
-                bastion.port() == 0 ? new FreePorts(now, all.instances()).next(id) : bastion.port();
+        int port = bastion.port().orElseGet(() -> new FreePorts(now, all.instances()).next(id));
         InstanceSpec instance =
-                new InstanceSpec(
+                new ContainerSpec(
                         bastion.image(),
                         spec.member().flavor(),
                         true,
                         COMMAND,
                         Map.of(),
                         List.of(),
-                        spec.member().wish(),
+                        spec.member().container().orElseThrow().wish(),
                         InstanceClass.REPLICA,
                         new Setting(
                                 "", setting.network(), "", setting.keypair(), Optional.empty()));
@@ -95,7 +96,7 @@ record Gate(
                 .create(
                         Meta.first(id, base + "-bastion", situation.time()),
                         instance.ownedBy(
-                                new InstanceSpec.Owner(cluster.id(), 0),
+                                new InstanceSpec.BastionOwner(cluster.id()),
                                 new PublishedPort(port, Bastion.SSH),
                                 Addresses.of(now, setting.network()).next(id)));
     }

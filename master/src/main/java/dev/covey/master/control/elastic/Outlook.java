@@ -39,7 +39,7 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
         return status(
                 State.DEGRADED,
                 "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
-                        .formatted(spec.entrance().port()));
+                        .formatted(spec.entrance().port().orElseThrow()));
     }
 
     /**

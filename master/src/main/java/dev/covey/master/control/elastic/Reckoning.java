@@ -9,6 +9,7 @@ import dev.covey.master.rows.SpreadState;
 import dev.covey.master.scaling.Autoscaler;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -148,7 +149,7 @@ final class Reckoning {
         Version proven = before.proven().orElseThrow();
         String message = RollbackNotice.message(now, spec, proven.member(), all.members());
         draft.update(
-                cluster, ClusterSpec.elastic(spec.rolledBack(proven.number(), proven.member())));
+                cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
         return save(
                 before,
@@ -250,7 +251,7 @@ final class Reckoning {
             InstanceSpec instance =
                     wanted.member()
                             .ownedBy(
-                                    new InstanceSpec.Owner(cluster.id(), wanted.number()),
+                                    new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
                                     port(ports, id),
                                     addresses.map(a -> a.next(id)).orElse(""))
                             .running(spec.vpn().isEmpty());
@@ -275,7 +276,7 @@ final class Reckoning {
             int own = spec.isAbroad() ? Crew.PORT : ports.next(id);
             return new PublishedPort(own, own);
         }
-        int inside = spec.entrance().inside();
+        int inside = spec.entrance().inside().orElseThrow();
         return new PublishedPort(spec.isAbroad() ? inside : ports.next(id), inside);
     }
 

@@ -30,7 +30,13 @@ final class RollbackNotice {
             List<Resource<InstanceSpec, InstanceStatus>> members) {
         String example =
                 members.stream()
-                        .filter(i -> i.spec().owner().orElseThrow().version() == refused.version())
+                        .filter(
+                                i ->
+                                        i.spec()
+                                                        .owner()
+                                                        .flatMap(InstanceSpec.Owner::memberVersion)
+                                                        .orElseThrow()
+                                                == refused.version())
                         .min(Comparator.comparing(i -> i.meta().createdAt()))
                         .map(RollbackNotice::example)
                         .orElse("");

@@ -114,7 +114,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
         Presence is = presence(instance, opinions, was);
         return new Member(
                 instance.id(),
-                instance.spec().owner().map(InstanceSpec.Owner::version).orElse(0),
+                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow(),
                 instance.meta().createdAt(),
                 was.filter(seen -> seen.presence() == is).orElseGet(() -> new Seen(is, time)),
                 Optional.ofNullable(before.leaving().get(instance.id())),

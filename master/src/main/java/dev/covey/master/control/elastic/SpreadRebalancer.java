@@ -176,7 +176,7 @@ final class SpreadRebalancer {
     private Optional<Move> findMove(Workers workers, List<Member> candidates, Set<String> avoided) {
         SpreadCounts counts = counts(workers, _ -> true);
         Scheduler scheduler = workers.scheduler();
-        Need need = workers.need(spec.member()).failedOn(avoided);
+        Need need = workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
         List<Member> ordered =
                 candidates.stream()
                         .filter(m -> workers.isOpen(m.worker()))

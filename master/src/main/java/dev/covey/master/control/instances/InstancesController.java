@@ -10,6 +10,8 @@ import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.scheduler.Need;
 import dev.covey.master.scheduler.SpreadPlacer;
 import dev.covey.master.scheduler.Workers;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -128,11 +130,15 @@ public final class InstancesController implements Controller {
         int changed = 0;
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
             InstanceStatus status =
-                    instance.spec().isAbroad()
-                            ? abroad.judge(instance)
-                            : placed(instance)
-                                    .map(before -> whereabouts.judge(instance, before))
-                                    .orElseGet(() -> place(instance.spec(), workers, placer));
+                    switch (instance.spec()) {
+                        case CloudServerSpec _ -> abroad.judge(instance);
+                        case ContainerSpec container -> {
+                            var narrowed = instance.narrowedTo(container);
+                            yield placed(instance)
+                                    .map(before -> whereabouts.judge(narrowed, before))
+                                    .orElseGet(() -> place(container, workers, placer));
+                        }
+                    };
             if (moves(instance.spec()) && !status.node().isEmpty()) {
                 watched.add(status.node());
             }
@@ -170,7 +176,7 @@ public final class InstancesController implements Controller {
     }
 
     private static boolean moves(InstanceSpec instance) {
-        return instance.kind().moves() && !instance.isAbroad();
+        return instance instanceof ContainerSpec container && container.kind().moves();
     }
 
     private static Optional<InstanceStatus> placed(
@@ -180,7 +186,7 @@ public final class InstancesController implements Controller {
 
     /** One that waits for a join string needs no place yet. */
     private static InstanceStatus place(
-            InstanceSpec instance, Workers workers, SpreadPlacer placer) {
+            ContainerSpec instance, Workers workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()
                 ? new InstanceStatus(State.PENDING, "", "It is waiting for its join string.")
                 : place(instance, workers.need(instance), placer);

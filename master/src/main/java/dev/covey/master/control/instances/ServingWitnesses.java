@@ -2,7 +2,7 @@ package dev.covey.master.control.instances;
 
 import dev.covey.master.command.instances.Crew;
 import dev.covey.master.rows.ObservedBalancer;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -15,7 +15,7 @@ import dev.covey.runtime.resource.Resources;
 record ServingWitnesses(Resources now, Silence silence) {
 
     /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
-    boolean confirm(Resource<InstanceSpec, InstanceStatus> instance) {
+    boolean confirm(Resource<ContainerSpec, InstanceStatus> instance) {
         return instance.spec()
                 .owner()
                 .filter(

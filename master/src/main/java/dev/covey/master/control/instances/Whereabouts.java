@@ -4,8 +4,8 @@ import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.scheduler.Need;
 import dev.covey.master.scheduler.SpreadPlacer;
 import dev.covey.master.scheduler.Workers;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.NodeSpec;
@@ -33,7 +33,7 @@ record Whereabouts(
         SpreadPlacer placer) {
 
     /** How it is now. */
-    InstanceStatus judge(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+    InstanceStatus judge(Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
         if (silence.isLong(node)) {
@@ -80,7 +80,7 @@ record Whereabouts(
 
     /** Moves an instance that otherwise stays put, if its worker could never start it. */
     private Optional<InstanceStatus> afterStartFailure(
-            Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+            Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
         String node = before.node();
         if (!instance.spec().running() || !neverStarted(instance.id(), node)) {
             return Optional.empty();
@@ -106,7 +106,7 @@ record Whereabouts(
      * what does not run.
      */
     private Optional<InstanceStatus> moved(
-            Resource<InstanceSpec, InstanceStatus> instance,
+            Resource<ContainerSpec, InstanceStatus> instance,
             InstanceStatus before,
             InstanceStatus said) {
         if (said.state() == State.FAILED) {
@@ -116,7 +116,7 @@ record Whereabouts(
                     neverStarted(instance.id(), before.node()),
                     silence.now());
         }
-        InstanceSpec spec = instance.spec();
+        ContainerSpec spec = instance.spec();
         Need need = workers.need(spec).failedOn(failures.of(instance.id()));
         String why = whyNotHere(instance, before.node(), need);
         if (why.isEmpty()) {
@@ -139,7 +139,7 @@ record Whereabouts(
 
     /** Empty if it can stay. */
     private String whyNotHere(
-            Resource<InstanceSpec, InstanceStatus> instance, String node, Need need) {
+            Resource<ContainerSpec, InstanceStatus> instance, String node, Need need) {
         boolean emptied =
                 now.get(Type.NODE, node)
                         .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
@@ -164,7 +164,7 @@ record Whereabouts(
                 .isPresent();
     }
 
-    private InstanceStatus elsewhere(InstanceSpec instance, InstanceStatus before) {
+    private InstanceStatus elsewhere(ContainerSpec instance, InstanceStatus before) {
         Need need = workers.need(instance);
         return placer.place(instance, need)
                 .map(host -> new InstanceStatus(State.PENDING, host.id(), "", before.node()))

@@ -3,12 +3,12 @@ package dev.covey.master.control.operations;
 import dev.covey.master.mail.Letter;
 import dev.covey.master.mail.Letter.Code;
 import dev.covey.master.mail.MailEffect;
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Confirmation;
 import dev.covey.model.MailSettings;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.News;
@@ -85,7 +85,7 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
         return cluster().flatMap(c -> c.spec().mail());
     }
 
-    private Optional<Resource<ClusterSpec, ClusterStatus>> cluster() {
+    private Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster() {
         return situation.resources().ownCluster();
     }
 

@@ -56,7 +56,7 @@ public record LinkOrigins(
         StableAddress address =
                 resources
                         .ownCluster()
-                        .map(cluster -> cluster.spec().reached())
+                        .map(cluster -> cluster.spec().stableAddress())
                         .orElse(StableAddress.NONE);
         Optional<String> stable = own.flatMap(master -> stableOrigin(address, master));
         return new LinkOrigins(

@@ -1,11 +1,11 @@
 package dev.covey.master.subscription.choice;
 
-import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -59,7 +59,7 @@ public record Topology(String title, String supportUrl, LinkOrigins origins, Lis
                                                 byRoute.getOrDefault(r.id(), List.of())))
                         .sorted(Comparator.comparing(Pool::name).thenComparing(Pool::route))
                         .toList();
-        Optional<Resource<ClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
         return new Topology(
                 cluster.map(Topology::title).orElse("Covey"),
                 cluster.map(c -> c.spec().supportUrl()).orElse(""),
@@ -67,7 +67,7 @@ public record Topology(String title, String supportUrl, LinkOrigins origins, Lis
                 pools);
     }
 
-    private static String title(Resource<ClusterSpec, ClusterStatus> cluster) {
+    private static String title(Resource<OwnClusterSpec, ClusterStatus> cluster) {
         String title = cluster.spec().profileTitle();
         return title.isBlank() ? cluster.name() : title;
     }

@@ -46,7 +46,9 @@ public final class RelayCertificateOrder {
 
     private static Stream<String> reserved(Resources resources, String self) {
         List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1"));
-        resources.ownCluster().ifPresent(cluster -> hosts.addAll(cluster.spec().reached().hosts()));
+        resources
+                .ownCluster()
+                .ifPresent(cluster -> hosts.addAll(cluster.spec().stableAddress().hosts()));
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             if (node.spec().master() && !node.id().equals(self)) {
                 hosts.add(node.spec().publicAddress());

@@ -50,7 +50,7 @@ class DnsNameControllerTest {
         node("w1", 4, NodeStatus.State.READY, Role.WORKER);
         bench.seed.cluster("c");
         bench.seed.change(
-                Type.CLUSTER,
+                Type.OWN_CLUSTER,
                 "c",
                 spec -> spec.with(StableAddress.NONE.withDnsName(Optional.of(NAME))));
         bench.settle();

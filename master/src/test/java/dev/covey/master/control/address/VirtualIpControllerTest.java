@@ -25,7 +25,7 @@ class VirtualIpControllerTest {
 
     private void wanted(Optional<VirtualIp> ip) {
         bench.seed.change(
-                Type.CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
+                Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withVirtualIp(ip)));
         bench.settle();
     }
 

@@ -47,7 +47,7 @@ final class OrdersControllerTest {
 
     private void choose(String service) {
         AcmeSettings settings = new AcmeSettings(service, "", bench.clock.instant());
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
         bench.settle();
     }
 

@@ -12,8 +12,10 @@ import dev.covey.master.rows.HeldStack;
 import dev.covey.master.rows.ObservedStack;
 import dev.covey.master.rows.ObservedStack.Server;
 import dev.covey.model.ClientPolicy;
+import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Entrance;
 import dev.covey.model.ElasticSpec.Rollout;
@@ -33,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -55,11 +58,18 @@ class StackControllerTest {
     private static ElasticSpec spec(int version, int size, String image) {
         Setting place = new Setting("north", "backend", "", "", Optional.empty());
         return new ElasticSpec(
-                InstanceSpec.abroad(image, "m1.small", place),
+                new CloudServerSpec(image, "m1.small", place),
                 version,
                 new Scale(size, size, 0.7, 0.2),
                 new Entrance(
-                        80, 8080, Entrance.Protocol.HTTP, "", 443, false, 20, ClientPolicy.DEFAULT),
+                        OptionalInt.of(80),
+                        OptionalInt.of(8080),
+                        Entrance.Protocol.HTTP,
+                        "",
+                        443,
+                        false,
+                        20,
+                        ClientPolicy.DEFAULT),
                 ROLLING);
     }
 
@@ -73,7 +83,7 @@ class StackControllerTest {
 
     private void change(int version, int size, String image) {
         var cluster = bench.resources().need(Type.CLUSTER, SHOP);
-        ClusterSpec next = ClusterSpec.elastic(spec(version, size, image));
+        ClusterSpec next = new ElasticClusterSpec(spec(version, size, image));
         bench.seed.commit(new Draft(bench.store.view()).update(cluster, next));
     }
 
@@ -125,7 +135,7 @@ class StackControllerTest {
     }
 
     private void running() {
-        bench.seed.create(SHOP, ClusterSpec.elastic(spec(1, 2, "one")));
+        bench.seed.create(SHOP, new ElasticClusterSpec(spec(1, 2, "one")));
         pass(Duration.ofSeconds(30));
         assertThat(state().status().state()).isEqualTo(ClusterStatus.State.ACTIVE);
         assertThat(state().answering()).isEqualTo(2);
@@ -156,7 +166,8 @@ class StackControllerTest {
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         Scale scale = Scale.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, scale, was.entrance(), was.rollout());
-        bench.seed.commit(new Draft(bench.store.view()).update(cluster, ClusterSpec.elastic(next)));
+        bench.seed.commit(
+                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;
         pass(Duration.ofMinutes(2));
         assertThat(state().answering()).isEqualTo(5);

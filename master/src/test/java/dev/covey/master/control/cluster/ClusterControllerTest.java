@@ -78,7 +78,7 @@ class ClusterControllerTest {
     }
 
     private ClusterStatus status() {
-        return bench.resources().need(Type.CLUSTER, "c").status().orElseThrow();
+        return bench.resources().need(Type.OWN_CLUSTER, "c").status().orElseThrow();
     }
 
     private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
@@ -199,7 +199,7 @@ class ClusterControllerTest {
         Instant since = bench.clock.instant();
         BackupSchedule daily =
                 new BackupSchedule(since, "/b", 24, 7, Seed.sealed("iron"), Optional.empty());
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.with(daily));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
         bench.seed.status(
                 Kind.OPERATION,
@@ -222,7 +222,7 @@ class ClusterControllerTest {
     void an_order_of_a_certificate_that_failed_is_warned_of_until_nobody_wants_one() {
         AcmeSettings settings =
                 new AcmeSettings("https://ca.example/dir", "", bench.clock.instant());
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
         bench.seed.create("o", OperationSpec.of(AcmeSettings.OPERATION, "m1", "x", Map.of()));
         bench.seed.status(
                 Kind.OPERATION,
@@ -232,7 +232,7 @@ class ClusterControllerTest {
         bench.pass(Duration.ofSeconds(10));
         String warning = "The last order of a public certificate failed. Port 80 is shut.";
         assertThat(status().warnings()).contains(warning);
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.withAcme(Optional.empty()));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.empty()));
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().warnings()).doesNotContain(warning);
     }

@@ -10,7 +10,8 @@ import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
-import dev.covey.model.ClusterSpec;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Entrance;
 import dev.covey.model.ElasticSpec.Rollout;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -119,7 +121,7 @@ final class Troupe {
 
     /** Makes the cluster. */
     Troupe with(int least, int most, String image, Rollout rollout) {
-        bench.seed.create(WEB, ClusterSpec.elastic(spec(1, least, most, image, rollout)));
+        bench.seed.create(WEB, new ElasticClusterSpec(spec(1, least, most, image, rollout)));
         return this;
     }
 
@@ -187,7 +189,8 @@ final class Troupe {
                         new Scale(size, size, 0.7, 0.2),
                         was.entrance(),
                         was.rollout());
-        bench.seed.commit(new Draft(bench.store.view()).update(cluster, ClusterSpec.elastic(now)));
+        bench.seed.commit(
+                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
     /** Has it made of another image. */
@@ -201,13 +204,14 @@ final class Troupe {
                         was.scale().most(),
                         image,
                         rollout);
-        bench.seed.commit(new Draft(bench.store.view()).update(cluster, ClusterSpec.elastic(now)));
+        bench.seed.commit(
+                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
     private static ElasticSpec spec(
             int version, int least, int most, String image, Rollout rollout) {
         InstanceSpec member =
-                new InstanceSpec(
+                new ContainerSpec(
                         image,
                         "small",
                         true,
@@ -222,7 +226,14 @@ final class Troupe {
                 version,
                 new Scale(least, most, 0.7, 0.2),
                 new Entrance(
-                        80, 8080, Entrance.Protocol.HTTP, "", 443, false, 30, ClientPolicy.DEFAULT),
+                        OptionalInt.of(80),
+                        OptionalInt.of(8080),
+                        Entrance.Protocol.HTTP,
+                        "",
+                        443,
+                        false,
+                        30,
+                        ClientPolicy.DEFAULT),
                 rollout);
     }
 

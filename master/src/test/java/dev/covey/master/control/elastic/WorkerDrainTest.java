@@ -7,6 +7,7 @@ import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.master.network.ElasticNames;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.InstanceSpec;
@@ -19,6 +20,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
@@ -107,8 +109,8 @@ final class WorkerDrainTest {
     private static ClusterSpec withBastion(ClusterSpec cluster) {
         ObjectNode spec = Json.tree(cluster.elastic().orElseThrow());
         spec.withObject("/member/setting").put("network", "back").put("keypair", "ops");
-        spec.set("bastion", Json.tree(new ElasticSpec.Bastion("two", 0)));
-        return ClusterSpec.elastic(Json.read(spec, ElasticSpec.class));
+        spec.set("bastion", Json.tree(new ElasticSpec.Bastion("two", OptionalInt.empty())));
+        return new ElasticClusterSpec(Json.read(spec, ElasticSpec.class));
     }
 
     private String bastionNode() {

@@ -3,6 +3,7 @@ package dev.covey.master.control.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.rows.InstanceFailure;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -21,7 +22,7 @@ final class FailureHistoryControllerTest {
     private void crash(String id) {
         bench.seed.create(
                 id,
-                new InstanceSpec(
+                new ContainerSpec(
                         "i",
                         "f",
                         true,

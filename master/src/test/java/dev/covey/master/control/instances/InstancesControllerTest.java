@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.control.Liveness;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
@@ -107,7 +108,7 @@ final class InstancesControllerTest {
     private void instance(String id, InstanceClass kind, InstanceSpec.Wish wish) {
         bench.seed.create(
                 id,
-                new InstanceSpec(
+                new ContainerSpec(
                         "image",
                         "small",
                         true,
@@ -166,7 +167,7 @@ final class InstancesControllerTest {
         for (int i = 0; i < 100; i++) {
             bench.seed.create(
                     "i" + i,
-                    new InstanceSpec(
+                    new ContainerSpec(
                             "image",
                             "small",
                             true,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.covey.master.rows.ObservedNode;
+import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -49,7 +50,7 @@ final class NetworkControllerTest {
     private void instance(String id, String node, String address) {
         bench.seed.create(
                 id,
-                new InstanceSpec(
+                new ContainerSpec(
                         "image",
                         "small",
                         true,

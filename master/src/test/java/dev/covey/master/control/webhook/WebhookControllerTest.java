@@ -35,7 +35,7 @@ class WebhookControllerTest {
 
     private void isSetUp() {
         bench.seed.cluster("c");
-        bench.seed.change(Type.CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
         bench.settle();
     }
 

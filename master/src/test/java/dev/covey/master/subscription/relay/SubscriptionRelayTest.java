@@ -154,7 +154,7 @@ final class SubscriptionRelayTest {
         assertThat(get(1, Optional.empty()).headers()).doesNotContainKey("New-Url");
         StableAddress virtualIp =
                 StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
-        village.seed.change(Type.CLUSTER, "village", cluster -> cluster.with(virtualIp));
+        village.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
         assertThat(link())
                 .as("the certificate is for the name")
                 .startsWith("https://m1.example:8443/");
@@ -162,7 +162,7 @@ final class SubscriptionRelayTest {
         assertThat(link()).startsWith("https://192.0.2.9:8443/sub/");
 
         StableAddress named = virtualIp.withBalancer(Optional.of(new Endpoint("vpn.example", 443)));
-        village.seed.change(Type.CLUSTER, "village", cluster -> cluster.with(named));
+        village.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(named));
         assertThat(link()).startsWith("https://vpn.example/sub/");
         assertThat(get(1, Optional.empty()).headers())
                 .containsEntry("New-Url", link())

@@ -1,0 +1,113 @@
+package dev.covey.model;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An instance that runs as a container on a worker.
+ *
+ * @param command the program and its arguments; empty for the image's default
+ * @param environment variables, whose values may be secrets
+ * @param wish placement constraints
+ * @param kind what happens to the container when its worker is lost
+ */
+public record ContainerSpec(
+        String image,
+        String flavor,
+        boolean running,
+        List<String> command,
+        Map<String, Sealed> environment,
+        List<PublishedPort> ports,
+        Wish wish,
+        InstanceClass kind,
+        Optional<Owner> owner,
+        Setting setting)
+        implements InstanceSpec {
+
+    static final int MAX_TEXT_LENGTH = 4096;
+    private static final int MAX_ENTRIES = 64;
+    private static final int MAX_PORTS = 32;
+
+    /** Creates a container without an owner. */
+    public ContainerSpec(
+            String image,
+            String flavor,
+            boolean running,
+            List<String> command,
+            Map<String, Sealed> environment,
+            List<PublishedPort> ports,
+            Wish wish,
+            InstanceClass kind,
+            Setting setting) {
+        this(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                ports,
+                wish,
+                kind,
+                Optional.empty(),
+                setting);
+    }
+
+    public ContainerSpec {
+        Check.that(!setting.isAbroad(), "cloud", "none for a container", setting.cloud());
+        Check.id("image", image);
+        Check.id("flavor", flavor);
+        command = List.copyOf(command);
+        Check.most("command", command.size(), MAX_ENTRIES);
+        command.forEach(
+                word ->
+                        Check.that(
+                                InstanceSpec.isText(word),
+                                "command",
+                                "arguments of at most 4096 characters without NUL",
+                                "another"));
+        environment = Map.copyOf(environment);
+        Check.most("environment", environment.size(), MAX_ENTRIES);
+        for (String name : environment.keySet()) {
+            boolean plain = name.matches("[A-Za-z_][A-Za-z0-9_]{0,127}");
+            Check.that(plain, "environment", "names of letters, digits and _", name);
+        }
+        ports = List.copyOf(ports);
+        Check.most("ports", ports.size(), MAX_PORTS);
+        Check.that(
+                ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
+                "ports",
+                "unique worker ports",
+                "a duplicate");
+    }
+
+    @Override
+    public ContainerSpec running(boolean now) {
+        return new ContainerSpec(
+                image, flavor, now, command, environment, ports, wish, kind, owner, setting);
+    }
+
+    /** Returns a running copy with an additional variable. */
+    public ContainerSpec started(String variable, Sealed value) {
+        Map<String, Sealed> more = new HashMap<>(environment);
+        more.put(variable, value);
+        return new ContainerSpec(
+                image, flavor, true, command, more, ports, wish, kind, owner, setting);
+    }
+
+    @Override
+    public ContainerSpec ownedBy(Owner cluster, PublishedPort port, String address) {
+        return new ContainerSpec(
+                image,
+                flavor,
+                running,
+                command,
+                environment,
+                List.of(port),
+                wish,
+                kind,
+                Optional.of(cluster),
+                setting.at(address));
+    }
+}

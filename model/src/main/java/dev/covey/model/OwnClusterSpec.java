@@ -1,0 +1,121 @@
+package dev.covey.model;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of the cluster that this store belongs to. There is exactly one.
+ *
+ * @param profileTitle what client applications show above the routes
+ * @param supportUrl where users are sent for help; empty for none
+ * @param firewallPorts ports that administrators should open; informational
+ * @param backups the backup destination and schedule
+ * @param mail the outgoing mail server
+ * @param webhook the HTTP receiver of events
+ * @param address the address that follows the active master
+ * @param acme the issuer of the masters' public certificate
+ * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
+ */
+public record OwnClusterSpec(
+        String profileTitle,
+        String supportUrl,
+        List<Integer> firewallPorts,
+        Optional<BackupSchedule> backups,
+        Optional<MailSettings> mail,
+        Optional<WebhookSettings> webhook,
+        Optional<StableAddress> address,
+        Optional<AcmeSettings> acme,
+        Optional<Long> electionTimeoutMillis)
+        implements ClusterSpec {
+
+    /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
+    public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
+    public OwnClusterSpec {
+        Check.text("profileTitle", profileTitle, 0, 63);
+        Check.text("supportUrl", supportUrl, 0, 255);
+        electionTimeoutMillis.ifPresent(
+                millis -> Check.range("electionTimeoutMillis", millis, 500, 30_000));
+        firewallPorts = List.copyOf(firewallPorts);
+        Check.most("firewallPorts", firewallPorts.size(), 64);
+    }
+
+    /** Returns the settings of a new cluster. */
+    public static OwnClusterSpec initial(String profileTitle) {
+        return new OwnClusterSpec(
+                profileTitle,
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns a copy with the settings that {@code covey cluster update} changes. */
+    public OwnClusterSpec withSettings(String title, String url, Optional<Long> timeoutMillis) {
+        return new OwnClusterSpec(
+                title, url, firewallPorts, backups, mail, webhook, address, acme, timeoutMillis);
+    }
+
+    /** Returns how long the leader may be silent before the other masters elect a new one. */
+    public Duration electionTimeout() {
+        return electionTimeoutMillis.map(Duration::ofMillis).orElse(DEFAULT_ELECTION_TIMEOUT);
+    }
+
+    /** Returns a copy with another backup schedule. */
+    public OwnClusterSpec with(BackupSchedule schedule) {
+        return copyWith(Optional.of(schedule), mail, webhook, address, acme);
+    }
+
+    /** Returns a copy with other mail settings. */
+    public OwnClusterSpec with(Optional<MailSettings> other) {
+        return copyWith(backups, other, webhook, address, acme);
+    }
+
+    /** Returns a copy with another webhook, or none. */
+    public OwnClusterSpec withWebhook(Optional<WebhookSettings> other) {
+        return copyWith(backups, mail, other, address, acme);
+    }
+
+    /** Returns a copy with other ACME settings, or none. */
+    public OwnClusterSpec withAcme(Optional<AcmeSettings> other) {
+        return copyWith(backups, mail, webhook, address, other);
+    }
+
+    /** Returns a copy with another stable address. */
+    public OwnClusterSpec with(StableAddress other) {
+        return copyWith(
+                backups,
+                mail,
+                webhook,
+                Optional.of(other).filter(o -> !o.equals(StableAddress.NONE)),
+                acme);
+    }
+
+    private OwnClusterSpec copyWith(
+            Optional<BackupSchedule> newBackups,
+            Optional<MailSettings> newMail,
+            Optional<WebhookSettings> newWebhook,
+            Optional<StableAddress> newAddress,
+            Optional<AcmeSettings> newAcme) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                newBackups,
+                newMail,
+                newWebhook,
+                newAddress,
+                newAcme,
+                electionTimeoutMillis);
+    }
+
+    /** Returns the address that follows the active master. */
+    public StableAddress stableAddress() {
+        return address.orElse(StableAddress.NONE);
+    }
+}

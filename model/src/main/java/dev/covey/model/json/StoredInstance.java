@@ -1,0 +1,87 @@
+package dev.covey.model.json;
+
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Sealed;
+import dev.covey.model.Setting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The stored form of every {@link InstanceSpec}; see {@link StoredFormats}. */
+record StoredInstance(
+        String image,
+        String flavor,
+        boolean running,
+        List<String> command,
+        Map<String, Sealed> environment,
+        List<PublishedPort> ports,
+        InstanceSpec.Wish wish,
+        InstanceClass kind,
+        Optional<StoredOwner> owner,
+        Setting setting) {
+
+    record StoredOwner(String cluster, int version) {
+        private static final int BASTION_VERSION = 0;
+
+        static StoredOwner of(InstanceSpec.Owner owner) {
+            return new StoredOwner(owner.cluster(), owner.memberVersion().orElse(BASTION_VERSION));
+        }
+
+        InstanceSpec.Owner toOwner() {
+            return version == BASTION_VERSION
+                    ? new InstanceSpec.BastionOwner(cluster)
+                    : new InstanceSpec.MemberOwner(cluster, version);
+        }
+    }
+
+    static StoredInstance of(InstanceSpec spec) {
+        Optional<StoredOwner> owner = spec.owner().map(StoredOwner::of);
+        return switch (spec) {
+            case ContainerSpec container ->
+                    new StoredInstance(
+                            spec.image(),
+                            spec.flavor(),
+                            spec.running(),
+                            container.command(),
+                            container.environment(),
+                            spec.ports(),
+                            container.wish(),
+                            container.kind(),
+                            owner,
+                            spec.setting());
+            case CloudServerSpec _ ->
+                    new StoredInstance(
+                            spec.image(),
+                            spec.flavor(),
+                            spec.running(),
+                            List.of(),
+                            Map.of(),
+                            spec.ports(),
+                            InstanceSpec.Wish.NONE,
+                            InstanceClass.REPLICA,
+                            owner,
+                            spec.setting());
+        };
+    }
+
+    InstanceSpec toSpec() {
+        Optional<InstanceSpec.Owner> ownedBy = owner.map(StoredOwner::toOwner);
+        return setting.isAbroad()
+                ? new CloudServerSpec(image, flavor, running, ports, ownedBy, setting)
+                : new ContainerSpec(
+                        image,
+                        flavor,
+                        running,
+                        command,
+                        environment,
+                        ports,
+                        wish,
+                        kind,
+                        ownedBy,
+                        setting);
+    }
+}
