@@ -82,36 +82,13 @@ record InstanceShapes(Resources resources) {
                                 .map(ContainerSpec::kind)
                                 .orElse(InstanceClass.REPLICA)));
         shape.put("cluster", instance.owner().map(InstanceSpec.Owner::cluster).orElse(""));
-        shape.put(
-                "node",
-                instance.container()
-                        .map(ContainerSpec::wish)
-                        .orElse(InstanceSpec.Wish.NONE)
-                        .node());
-        shape.put(
-                "zone",
-                instance.container()
-                        .map(ContainerSpec::wish)
-                        .orElse(InstanceSpec.Wish.NONE)
-                        .zone());
-        shape.put(
-                "apart",
-                instance.container()
-                        .map(ContainerSpec::wish)
-                        .orElse(InstanceSpec.Wish.NONE)
-                        .apart());
-        shape.put(
-                "together",
-                instance.container()
-                        .map(ContainerSpec::wish)
-                        .orElse(InstanceSpec.Wish.NONE)
-                        .together());
-        shape.put(
-                "prefer",
-                instance.container()
-                        .map(ContainerSpec::wish)
-                        .orElse(InstanceSpec.Wish.NONE)
-                        .prefer());
+        InstanceSpec.Wish wish =
+                instance.container().map(ContainerSpec::wish).orElse(InstanceSpec.Wish.NONE);
+        shape.put("node", wish.node());
+        shape.put("zone", wish.zone());
+        shape.put("apart", wish.apart());
+        shape.put("together", wish.together());
+        shape.put("prefer", wish.prefer());
         InstanceStatus now =
                 resource.status()
                         .map(InstanceStatus.class::cast)
