@@ -114,7 +114,7 @@ public final class Dock implements Engine, ImageSupply, Leash {
     }
 
     private void judge() {
-        for (String instance : Set.copyOf(tied)) {
+        for (String instance : tied.stream().sorted().toList()) {
             if (Boolean.TRUE.equals(containers.get(instance))) {
                 Duration left =
                         Duration.ofNanos(
