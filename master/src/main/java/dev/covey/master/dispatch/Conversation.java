@@ -3,6 +3,7 @@ package dev.covey.master.dispatch;
 import com.google.protobuf.ByteString;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.master.rows.ObservedAddresses;
+import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.master.rows.Recovery;
 import dev.covey.master.rows.UsageMark;
@@ -15,7 +16,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
+import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.View;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.Capacity;
@@ -86,7 +89,11 @@ final class Conversation {
         session.heard = room.now().getAsLong();
         boolean greeting = message.getMessageCase() == FromAgent.MessageCase.REGISTER;
         if (greeting == session.isOpen()) {
-            session.refuse("malformed", "Expected to register once, and first.", false, null);
+            session.refuse(
+                    "malformed",
+                    "Expected exactly one registration, as the first message.",
+                    false,
+                    null);
             return;
         }
         switch (message.getMessageCase()) {
@@ -119,14 +126,14 @@ final class Conversation {
         if (node.isEmpty()) {
             session.refuse("removed", gone(session.node()), true, masters.get());
         } else if (!isPinned(node.get(), session.caller().keyPin())) {
-            LOG.warn("node {} came with another key", session.node());
+            LOG.warn("node {} connected with a key that is not pinned", session.node());
             session.refuse("key_mismatch", "Another key is pinned for this node.", false, null);
         } else if (epoch(register.getEpoch()).compareTo(room.reign().epoch()) > 0) {
             session.refuse(
                     "epoch_behind",
-                    "This master acts in epoch "
+                    "This master is in epoch "
                             + room.reign().epoch()
-                            + ", you have seen a higher.",
+                            + ", but the node has seen a later one.",
                     false,
                     null);
         } else if (duplicates.admit(session, register, node.get())) {
@@ -158,6 +165,7 @@ final class Conversation {
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
         room.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
         session.probes = register.getProbes();
+        forgetWithdrawnBalancers(session.node());
         welcomed.accept(session);
         feed(session, feed -> feed.start(register.getAppliedHash()));
         ObservedNode before = ObservedNode.of(room.ports().store().view(), session.node());
@@ -182,8 +190,20 @@ final class Conversation {
                         () -> begin.accept(room.sessions().touch(session)));
     }
 
+    /**
+     * The worker may have rebooted, so its load balancers must report before they are offered
+     * again.
+     */
+    private void forgetWithdrawnBalancers(String node) {
+        for (var balancer : room.resources().list(Type.LOAD_BALANCER)) {
+            if (balancer.spec().node().equals(node) && balancer.spec().drain().isPresent()) {
+                room.reports().write(new Change.Delete(ObservedBalancer.row(balancer.id())));
+            }
+        }
+    }
+
     private static void replace(Session old) {
-        old.refuse("replaced", "Another session of this node began.", false, null);
+        old.refuse("replaced", "A newer session of this node replaced this one.", false, null);
     }
 
     /** What happened to a node. */
@@ -325,7 +345,7 @@ final class Conversation {
     private void askFull(Session session, AskFull ask) {
         long nanos = room.now().getAsLong();
         LOG.info(
-                "node {} asks for everything, it has {}",
+                "node {} requested a full set, its hash is {}",
                 session.node(),
                 hex(ask.getAppliedHash()));
         if (session.asked != Long.MIN_VALUE
