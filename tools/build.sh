@@ -7,8 +7,9 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/etcd console \( -name node_modules \
-        -o -path console/dist -o -path console/target \) -prune -o "$@" 2>/dev/null
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/etcd docs/openapi.json console \
+        \( -name node_modules -o -path console/dist -o -path console/target \) -prune \
+        -o "$@" 2>/dev/null
 )
 
 digest() (

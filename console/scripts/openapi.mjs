@@ -1,30 +1,11 @@
 // Writes src/api/schema.ts out of the API's own document: node scripts/openapi.mjs [--check]
-// The console's hand-written types are then checked against it by the compiler (src/api/agree.ts).
+// openapi-typescript would do this, but it needs the compiler API that TypeScript 7 dropped.
 import { readFileSync, writeFileSync } from "node:fs";
 
 const source = new URL("../../docs/openapi.json", import.meta.url);
 const target = new URL("../src/api/schema.ts", import.meta.url);
 const document = JSON.parse(readFileSync(source, "utf8"));
-const USED = [
-  [
-    "Cluster",
-    "Acme",
-    "Address",
-    "Elastic",
-    "LinkOfCluster",
-    "Mail",
-    "Webhook",
-    "Link",
-    "PortsOfNode",
-  ],
-  ["Metrics"],
-  ["Node", "Masters"],
-  ["JoinRequest", "JoinString", "JoinStringWithSecret"],
-  ["Inbound", "Route", "User", "UserLinks", "Operation", "Backups", "Certificates", "Event"],
-  ["Image", "Flavor", "Instance", "Cloud", "Keypair", "Network", "Domain"],
-  ["Session", "Admin", "AdminWithSecret", "Token", "TokenWithSecret", "Audit"],
-].flat();
-const written = header() + USED.map(declare).join("\n");
+const written = header() + Object.keys(document.components.schemas).map(declare).join("\n");
 
 if (process.argv.includes("--check")) {
   if (readFileSync(target, "utf8") !== written) {

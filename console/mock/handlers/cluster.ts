@@ -92,6 +92,7 @@ export const masters: Handler = ({ world }) => {
     leader: world.leader,
     term: 6,
     committed: 2 * world.revision,
+    recovered: null,
     changing: false,
     at: world.now().toISOString(),
     quorum: {

@@ -155,6 +155,7 @@ export function addNode(world: World, plan: Plan, ageDays: number, state = "Read
         at: world.now().toISOString(),
         clockAheadMillis: 3,
         members: [],
+        instances: [],
         inbounds: [],
         links: [],
       },

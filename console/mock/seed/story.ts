@@ -96,10 +96,9 @@ export function stage(name: string, state: string, message: string, at?: Date, s
     name,
     state,
     message,
-    ...(at ? { startedAt: at.toISOString() } : {}),
-    ...(at && state !== "Running"
-      ? { endedAt: new Date(at.getTime() + seconds * 1000).toISOString() }
-      : {}),
+    startedAt: at?.toISOString() ?? null,
+    endedAt:
+      at && state !== "Running" ? new Date(at.getTime() + seconds * 1000).toISOString() : null,
   };
 }
 

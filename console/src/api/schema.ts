@@ -1,45 +1,24 @@
 // Written by scripts/openapi.mjs out of docs/openapi.json. Do not edit.
 
-export interface Cluster {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  self: boolean;
-  profileTitle: string;
-  supportUrl: string;
-  electionTimeoutMillis?: number;
-  firewallPorts: number[];
-  mail?: Mail;
-  webhook?: Webhook;
-  address?: Address;
-  status: {
-    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
-    why: string;
-    warnings: string[];
-  };
-  counts: {
-    masters: number;
-    workers: number;
-    inbounds: number;
-    routes: number;
-    users: number;
-    online: number;
-  };
-  caDigest: string;
-  link?: LinkOfCluster;
-  acme?: Acme;
-  elastic?: Elastic;
-}
-
 export interface Acme {
   directory: string;
   email: string;
   names: string[];
   expiresAt: string | null;
   problem: string;
+}
+
+export interface AddDomainRequest {
+  name: string;
+  directory?: string | null;
+  email?: string | null;
+  agree?: boolean | null;
+  certificate?: string | null;
+  key?: string | null;
+}
+
+export interface AddMasterRequest {
+  node: string;
 }
 
 export interface Address {
@@ -56,26 +35,390 @@ export interface Address {
     addresses: string[];
     problem: string;
   };
-  balancer?: string;
   dnsZone?: {
     name: string;
     port: number;
   };
+  balancer?: string;
+}
+
+export interface Admin {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  role: "admin" | "viewer";
+  mustChangePassword: boolean;
+}
+
+export interface AdminList {
+  items: Admin[];
+  continue?: string;
+  revision: number;
+}
+
+export interface AdminWithSecret {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  role: "admin" | "viewer";
+  mustChangePassword: boolean;
+  password?: string;
+}
+
+export interface Audit {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  actor: string;
+  action: string;
+  subject: string;
+  detail: string;
+}
+
+export interface AuditList {
+  items: Audit[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Backups {
+  to?: string;
+  everyHours?: number;
+  keep?: number;
+  endpoint?: string;
+  region?: string;
+  lastGoodAt?: string;
+  nextAt?: string;
+  trouble: string;
+  items: {
+    name: string;
+    savedAt: string;
+    bytes: number;
+  }[];
+}
+
+export interface Certificate {
+  use: "node" | "console" | "bought" | "authority";
+  node: string;
+  name: string;
+  subject: string;
+  issuer: string;
+  issuedAt: string;
+  expiresAt: string;
+  keyPin: string;
+  fingerprint: string;
+  state: "valid" | "expiresSoon" | "expired" | "revoked";
+}
+
+export interface Certificates {
+  items: Certificate[];
+  revision: number;
+}
+
+export interface ChangePasswordRequest {
+  old: string;
+  new: string;
+}
+
+export interface Cloud {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  authUrl: string;
+  region: string;
+  user: string;
+  domain: string;
+  project: string;
+  network: string;
+  publicNetwork: string;
+  dnsZone: string;
+}
+
+export interface CloudList {
+  items: Cloud[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Cluster {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  self: boolean;
+  profileTitle: string;
+  supportUrl: string;
+  electionTimeoutMillis?: number;
+  firewallPorts: number[];
+  caDigest: string;
+  mail?: Mail;
+  webhook?: Webhook;
+  address?: Address;
+  acme?: Acme;
+  status: {
+    state: "Provisioning" | "Active" | "Degraded" | "Unavailable" | "Archived";
+    why: string;
+    warnings: string[];
+  };
+  counts: {
+    masters: number;
+    workers: number;
+    inbounds: number;
+    routes: number;
+    users: number;
+    online: number;
+  };
+  link?: LinkOfCluster;
+  elastic?: Elastic;
+}
+
+export interface ClusterList {
+  items: Cluster[];
+  continue?: string;
+  revision: number;
+}
+
+export interface ConfirmOperationRequest {
+  code: string;
+}
+
+export interface ConnectNodeRequest {
+  role?: string | null;
+  name?: string | null;
+  zone?: string | null;
+  server: {
+    host: string;
+    port?: number | null;
+    user?: string | null;
+    password?: string | null;
+    privateKey?: string | null;
+    hostKey?: string | null;
+  };
+}
+
+export interface CreateAdminRequest {
+  name: string;
+  role?: null | "admin" | "viewer";
+  password?: string | null;
+}
+
+export interface CreateCloudRequest {
+  name: string;
+  secret: string;
+  authUrl: string;
+  region?: string | null;
+  user: string;
+  domain?: string | null;
+  project?: string | null;
+  network: string;
+  publicNetwork?: string | null;
+  dnsZone?: string | null;
+  caCertificate?: string | null;
+}
+
+export interface CreateClusterRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  environment?: Record<string, string | null>;
+  userData?: string | null;
+  cloud?: string | null;
+  provider?: string | null;
+  image?: string;
+  flavor?: string;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  command?: string[];
+  zone?: string;
+  minSize?: number;
+  maxSize?: number;
+  scaleOutThreshold?: number;
+  scaleInThreshold?: number;
+  scaleBy?: string;
+  fixedSize?: number;
+  schedules?: string[];
+  port?: number;
+  instancePort?: number;
+  protocol?: string;
+  healthPath?: string;
+  tlsPort?: number;
+  onlyTls?: boolean;
+  drainSeconds?: number;
+  requestTimeoutSeconds?: number;
+  maxConnectionsPerClient?: number;
+  trustedProxies?: string[];
+  dnsName?: string;
+  createBastion?: boolean;
+  bastionImage?: string;
+  bastionPort?: number;
+  vpnRoute?: string;
+  masquerade?: string;
+  blockTorrents?: boolean;
+  rollout?: {
+    mode?: string;
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
+  server?: {
+    host: string;
+    port?: number | null;
+    user?: string | null;
+    password?: string | null;
+    privateKey?: string | null;
+    hostKey?: string | null;
+  };
+  link?: {
+    address: string;
+    otherAddresses?: string[] | null;
+    caDigest: string;
+    token: string;
+  } | null;
+}
+
+export interface CreateFlavorRequest {
+  name: string;
+  cpuMillis?: number | null;
+  memoryBytes: number;
+  diskBytes?: number | null;
+}
+
+export interface CreateImageRequest {
+  name: string;
+  digest: string;
+  bytes: number;
+  layout: "archive" | "root";
+}
+
+export interface CreateInboundRequest {
+  node: string;
+  name?: string | null;
+  port?: number | null;
+  masquerade?: string | null;
+  route?: string | null;
+  blockTorrents?: boolean | null;
+  allowedNetworks?: string[] | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface CreateInstanceRequest {
+  name: string;
+  image: string;
+  flavor: string;
+  running?: boolean | null;
+  command?: string[] | null;
+  environment?: Record<string, string | null>;
+  ports?:
+    | {
+        outside: number;
+        inside: number;
+      }[]
+    | null;
+  node?: string | null;
+  zone?: string | null;
+  apart?: string | null;
+  together?: string | null;
+  prefer?: string | null;
+  class?: null | "keep" | "replica" | "singleton";
+  backendNetwork?: string | null;
+  keypair?: string | null;
+  userData?: string | null;
+  capabilities?: string[] | null;
+  maxProcesses?: number | null;
+}
+
+export interface CreateJoinStringRequest {
+  role?: string | null;
+  ttlSeconds?: number | null;
+  uses?: number | null;
+  cidr?: string | null;
+  approval?: boolean | null;
+}
+
+export interface CreateKeypairRequest {
+  name: string;
+  publicKey: string;
+}
+
+export interface CreateNetworkRequest {
+  name: string;
+  range?: string | null;
+}
+
+export interface CreateRouteRequest {
+  name: string;
+  algorithm?: null | "leastLoaded" | "roundRobin";
+}
+
+export interface CreateSessionRequest {
+  name: string;
+  password: string;
+}
+
+export interface CreateSnapshotRequest {
+  name: string;
+}
+
+export interface CreateTokenRequest {
+  name: string;
+  role?: null | "admin" | "viewer";
+  expiresAt?: string | null;
+}
+
+export interface DecideJoinRequest {
+  request: string;
+}
+
+export interface Domain {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  cluster: string;
+  acme: boolean;
+  serves: boolean;
+  expiresAt: string | null;
+  why: string;
+}
+
+export interface DomainList {
+  items: Domain[];
+  continue?: string;
+  revision: number;
 }
 
 export interface Elastic {
   provider: "workers" | "openstack";
   cloud: string;
   cloudName: string;
-  backendNetwork: string;
-  keypair: string;
-  capabilities: string[];
-  maxProcesses: number;
-  userData: boolean;
   image: string;
   imageName: string;
   flavor: string;
   flavorName: string;
+  backendNetwork: string;
+  keypair: string;
+  userData: boolean;
+  capabilities: string[];
+  maxProcesses: number;
   command: string[];
   environment: string[];
   zone: string;
@@ -83,14 +426,22 @@ export interface Elastic {
   maxSize: number;
   scaleOutThreshold: number;
   scaleInThreshold: number;
+  scaleBy: string;
+  fixedSize: number;
+  schedules: string[];
   port: number;
   instancePort: number;
   protocol: "http" | "tcp";
   healthPath: string;
+  tlsPort: number;
+  onlyTls: boolean;
+  vpnRoute: string;
+  masquerade: string;
+  dnsName: string;
+  drainSeconds: number;
   requestTimeoutSeconds: number;
   maxConnectionsPerClient: number;
   trustedProxies: string[];
-  drainSeconds: number;
   rollout: {
     mode: "lazy" | "rolling";
     maxSurge: number;
@@ -114,12 +465,28 @@ export interface Elastic {
     current: boolean;
     node: string;
     nodeName: string;
-    state: string;
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
     why: string;
     answers: boolean;
     leaving: boolean;
     cpu: number | null;
     address: string;
+  }[];
+  createBastion: boolean;
+  bastionImage: string;
+  bastion: {
+    address: string;
+    port: number;
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
+  } | null;
+  domains: {
+    id: string;
+    name: string;
+    cluster: string;
+    acme: boolean;
+    serves: boolean;
+    expiresAt: string | null;
+    why: string;
   }[];
   balancers: {
     id: string;
@@ -130,30 +497,332 @@ export interface Elastic {
     serves: boolean;
     why: string;
   }[];
-  scaleBy: string;
-  fixedSize: number;
-  schedules: string[];
-  tlsPort: number;
-  onlyTls: boolean;
-  domains: {
+}
+
+export interface Epoch {
+  node: string;
+  incarnation: number;
+  quorum: boolean;
+  leader: string;
+  term: number;
+  revision: number;
+  changedAt: string | null;
+  recoveries: {
+    incarnation: number;
+    at: string;
+    survivor: string;
+    lost: string[];
+    had: {
+      committed: number;
+      last: number;
+    };
+  }[];
+}
+
+export interface Event {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  severity: "notice" | "warning" | "alarm";
+  reason: string;
+  subject: string;
+  text: string;
+}
+
+export interface EventList {
+  items: Event[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Flavor {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  cpuMillis: number;
+  memoryBytes: number;
+  diskBytes: number;
+}
+
+export interface FlavorList {
+  items: Flavor[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Health {
+  status: string;
+}
+
+export interface Image {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  digest: string;
+  bytes: number;
+  layout: "archive" | "root";
+  whole: boolean;
+}
+
+export interface ImageList {
+  items: Image[];
+  continue?: string;
+  revision: number;
+}
+
+export interface ImageProgress {
+  arrived: number;
+}
+
+export interface Inbound {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  node: string;
+  nodeName: string;
+  route: string;
+  routeName: string;
+  protocol: "vlessReality";
+  port: number;
+  masquerade: string;
+  blockTorrents: boolean;
+  allowedNetworks: string[];
+  publicKey: string;
+  shortIds: string[];
+  status: {
+    state: "Pending" | "Active" | "Failed" | "Unavailable";
+    why: string;
+    observedGeneration: number;
+    reason?: "serverUnavailable" | "noData" | "unreachable" | "masqueradeDown" | "suspect";
+  };
+  online: number;
+  bytesPerSecond: number;
+}
+
+export interface InboundList {
+  items: Inbound[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Instance {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  image: string;
+  imageName: string;
+  flavor: string;
+  flavorName: string;
+  backendNetwork: string;
+  keypair: string;
+  userData: boolean;
+  capabilities: string[];
+  maxProcesses: number;
+  command: string[];
+  environment: string[];
+  zone: string;
+  address: string;
+  running: boolean;
+  ports: {
+    outside: number;
+    inside: number;
+  }[];
+  class: "keep" | "replica" | "singleton";
+  cluster: string;
+  node: string;
+  apart: string;
+  together: string;
+  prefer: string;
+  status: {
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
+    node: string;
+    why: string;
+    before: string;
+    nodeName: string;
+    beforeName: string;
+  };
+}
+
+export interface InstanceFailureList {
+  items: {
     id: string;
     name: string;
-    cluster: string;
-    acme: boolean;
-    serves: boolean;
-    expiresAt: string | null;
-    why: string;
+    imageName: string;
+    node: string;
+    nodeName: string;
+    reason: string;
+    at: string;
   }[];
-  dnsName: string;
-  createBastion: boolean;
-  bastionImage: string;
-  bastion: {
+  continue?: string;
+  revision: number;
+}
+
+export interface InstanceList {
+  items: Instance[];
+  continue?: string;
+  revision: number;
+}
+
+export interface JoinCheck {
+  faults: {
+    code: string;
+    detail: string;
+  }[];
+  masters: {
+    name: string;
+    witness: boolean;
     address: string;
+    lost: boolean;
+    ports: {
+      https: number;
+      agents: number;
+      raft: number;
+      inbound: number;
+    };
+    links: {
+      number: number;
+      address: string;
+      priority: number;
+    }[];
+  }[];
+  approval: boolean;
+}
+
+export interface JoinClusterRequest {
+  secretId: string;
+  secret: string;
+  signingRequest: string;
+  clockMillis: number;
+  version?: string | null;
+  nonce?: string | null;
+  roles: string[];
+  ports: {
+    https: number;
+    agents: number;
+    raft: number;
+    inbound: number;
+  };
+  name?: string | null;
+  zone?: string | null;
+  links: {
+    number?: number | null;
+    address: string;
+    priority?: number | null;
+  }[];
+  publicAddress: string;
+}
+
+export interface JoinDialled {
+  results: {
+    link: number;
+    address: string;
+    use: string;
     port: number;
-    state: string;
-  } | null;
-  vpnRoute: string;
-  masquerade: string;
+    reached: "yes" | "silent" | "another" | "barred";
+  }[];
+}
+
+export interface JoinRequest {
+  id: string;
+  name: string;
+  roles: ("master" | "worker" | "witness" | "observer")[];
+  links: {
+    number: number;
+    address: string;
+    priority: number;
+  }[];
+  keyPin: string;
+  from: string;
+  expiresAt: string;
+  decision: "waiting" | "approved" | "rejected";
+  decidedBy: string;
+  fingerprint: string;
+}
+
+export interface JoinString {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  roles: ("master" | "worker" | "witness" | "observer")[];
+  expiresAt: string;
+  uses: number;
+  cidr: string;
+  approval: boolean;
+  status: {
+    usedBy: string[];
+    requests: JoinRequest[];
+  };
+}
+
+export interface JoinStringList {
+  items: JoinString[];
+  continue?: string;
+  revision: number;
+}
+
+export interface JoinStringWithSecret {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  roles: ("master" | "worker" | "witness" | "observer")[];
+  expiresAt: string;
+  uses: number;
+  cidr: string;
+  approval: boolean;
+  status: {
+    usedBy: string[];
+    requests: JoinRequest[];
+  };
+  joinString: string;
+  command: string;
+}
+
+export interface Joined {
+  clusterId: string;
+  clusterName: string;
+  nodeId: string;
+  name: string;
+  chain: string[];
+  authorities: string[];
+  masters: string;
+  sealedKeys?: string;
+}
+
+export interface Keypair {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  publicKey: string;
+}
+
+export interface KeypairList {
+  items: Keypair[];
+  continue?: string;
+  revision: number;
 }
 
 export interface LinkOfCluster {
@@ -161,6 +830,35 @@ export interface LinkOfCluster {
   reached: boolean;
   seenAt: string | null;
   awaySince: string | null;
+}
+
+export interface LoadBalancer {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  cluster: string;
+  node: string;
+  nodeName: string;
+  port: number;
+  protocol: "http" | "tcp";
+  serves: boolean;
+  why: string;
+  members: {
+    instance: string;
+    instanceName: string;
+    address: string;
+    leaving: boolean;
+    health: string;
+  }[];
+}
+
+export interface LoadBalancerList {
+  items: LoadBalancer[];
+  continue?: string;
+  revision: number;
 }
 
 export interface Mail {
@@ -172,22 +870,47 @@ export interface Mail {
   to: string[];
 }
 
-export interface Webhook {
-  host: string;
-  severity: "notice" | "warning" | "alarm";
+export interface MailAnswer {
+  answer: string;
 }
 
-export interface Link {
-  number: number;
-  address: string;
-  priority: number;
-}
-
-export interface PortsOfNode {
-  https: number;
-  agents: number;
-  raft: number;
-  inbound: number;
+export interface Masters {
+  items: {
+    node: string;
+    name: string;
+    zone: string;
+    state: "active" | "standby" | "learner" | "witness" | "observer" | "unreachable" | "unknown";
+    voter: boolean;
+    witness: boolean;
+    observer: boolean;
+    addresses: string[];
+    lagEntries: number;
+    lastContactMillis: number;
+    clockAheadMillis: number | null;
+  }[];
+  epoch: string;
+  leader: string;
+  term: number;
+  committed: number;
+  electionTimeoutMillis?: number;
+  changing: boolean;
+  at: string;
+  quorum: {
+    voters: number;
+    reached: number;
+    needed: number;
+    mayLose: number;
+    ok: boolean;
+    fatalZones: string[];
+  };
+  revision: number;
+  recovered: {
+    epoch: number;
+    at: string;
+    by: string;
+    on: string;
+    without: string[];
+  } | null;
 }
 
 export interface Metrics {
@@ -215,11 +938,11 @@ export interface Metrics {
     roundTripMicros: number;
     late: number;
   }[];
-  instances?: {
+  instances: {
     id: string;
     cpu: number;
     memoryUsedBytes: number;
-    contention?: {
+    contention: {
       cpuDemand: number;
       cpuStalled: number;
       queuedRequests: number;
@@ -232,6 +955,33 @@ export interface Metrics {
   }[];
 }
 
+export interface MetricsList {
+  items: Metrics[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Network {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  range: string;
+  instances: {
+    id: string;
+    name: string;
+    address: string;
+  }[];
+}
+
+export interface NetworkList {
+  items: Network[];
+  continue?: string;
+  revision: number;
+}
+
 export interface Node {
   id: string;
   name: string;
@@ -241,9 +991,18 @@ export interface Node {
   revision: number;
   roles: ("master" | "worker" | "witness" | "observer")[];
   zone: string;
-  links: Link[];
+  links: {
+    number: number;
+    address: string;
+    priority: number;
+  }[];
   publicAddress: string;
-  ports: PortsOfNode;
+  ports: {
+    https: number;
+    agents: number;
+    raft: number;
+    inbound: number;
+  };
   availability: "active" | "drained" | "maintenance";
   coefficientMilli: number;
   standInSeconds: number | null;
@@ -257,126 +1016,114 @@ export interface Node {
   };
   active: boolean;
   voter: boolean;
-  live: Metrics | null;
+  live: null | Metrics;
   trafficBytes: number;
 }
 
-export interface Masters {
-  items: {
-    node: string;
-    name: string;
-    state: "active" | "standby" | "learner" | "witness" | "observer" | "unreachable" | "unknown";
-    zone: string;
-    voter: boolean;
-    witness: boolean;
-    observer: boolean;
-    addresses: string[];
-    lagEntries: number;
-    lastContactMillis: number;
-    clockAheadMillis: number | null;
-  }[];
-  epoch: string;
-  leader: string;
-  term: number;
-  committed: number;
-  electionTimeoutMillis?: number;
-  changing: boolean;
-  at: string;
-  quorum: {
-    voters: number;
-    reached: number;
-    needed: number;
-    mayLose: number;
-    ok: boolean;
-    fatalZones: string[];
-  };
+export interface NodeList {
+  items: Node[];
+  continue?: string;
   revision: number;
-  recovered?: {
-    epoch: number;
-    at: string;
-    by: string;
-    on: string;
-    without: string[];
+}
+
+export interface Offer {
+  images: {
+    id: string;
+    name: string;
+  }[];
+  flavors: {
+    id: string;
+    name: string;
+  }[];
+  networks: {
+    id: string;
+    name: string;
+  }[];
+  keypairs: {
+    id: string;
+    name: string;
+  }[];
+}
+
+export interface Operation {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  type: string;
+  subject: string;
+  actor: string;
+  attempt: number;
+  cancelled: boolean;
+  parameters: Record<string, string>;
+  confirmation?: {
+    until: string;
+    triesLeft: number;
+    given: boolean;
+  };
+  status: {
+    state: "Pending" | "AwaitingCode" | "Running" | "Succeeded" | "Failed" | "Cancelled";
+    attempt: number;
+    stages: {
+      name: string;
+      state: "Pending" | "AwaitingCode" | "Running" | "Succeeded" | "Failed" | "Cancelled";
+      message: string;
+      startedAt: string | null;
+      endedAt: string | null;
+    }[];
+    log: string[];
+    result: string;
+  };
+}
+
+export interface OperationCode {
+  code: string;
+}
+
+export interface OperationList {
+  items: Operation[];
+  continue?: string;
+  revision: number;
+}
+
+export interface Problem {
+  type: string;
+  title: string;
+  status: number;
+  code: string;
+  detail: string;
+}
+
+export interface PullImageRequest {
+  name: string;
+  reference: string;
+  user?: string | null;
+  node?: string | null;
+  password?: string | null;
+}
+
+export interface Readiness {
+  role: string;
+  active: string;
+  quorum: boolean;
+  member: string;
+}
+
+export interface RetryOperationRequest {
+  server?: {
+    host: string;
+    port?: number | null;
+    user?: string | null;
+    password?: string | null;
+    privateKey?: string | null;
+    hostKey?: string | null;
   } | null;
 }
 
-export interface JoinRequest {
-  id: string;
-  name: string;
-  roles: ("master" | "worker" | "witness" | "observer")[];
-  links: Link[];
-  keyPin: string;
-  fingerprint: string;
-  from: string;
-  expiresAt: string;
-  decision: "waiting" | "approved" | "rejected";
-  decidedBy: string;
-}
-
-export interface JoinString {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  roles: ("master" | "worker" | "witness" | "observer")[];
-  expiresAt: string;
-  uses: number;
-  cidr: string;
-  approval: boolean;
-  status: {
-    usedBy: string[];
-    requests: JoinRequest[];
-  };
-}
-
-export interface JoinStringWithSecret {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  roles: ("master" | "worker" | "witness" | "observer")[];
-  expiresAt: string;
-  uses: number;
-  cidr: string;
-  approval: boolean;
-  status: {
-    usedBy: string[];
-    requests: JoinRequest[];
-  };
-  joinString: string;
-  command: string;
-}
-
-export interface Inbound {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  node: string;
-  nodeName: string;
-  route: string;
-  routeName: string;
-  protocol: "vlessReality";
-  port: number;
-  masquerade: string;
-  blockTorrents: boolean;
-  allowedNetworks: string[];
-  publicKey: string;
-  shortIds: string[];
-  status: {
-    state: "Pending" | "Active" | "Failed" | "Unavailable";
-    reason?: "serverUnavailable" | "noData" | "unreachable" | "masqueradeDown" | "suspect";
-    why: string;
-    observedGeneration: number;
-  };
-  online: number;
-  bytesPerSecond: number;
+export interface Room {
+  instances: number;
 }
 
 export interface Route {
@@ -392,6 +1139,322 @@ export interface Route {
     inbounds: number;
     live: number;
   };
+}
+
+export interface RouteList {
+  items: Route[];
+  continue?: string;
+  revision: number;
+}
+
+export interface RunCommandRequest {
+  command: string[];
+  columns?: number | null;
+  rows?: number | null;
+}
+
+export interface Session {
+  admin: string;
+  role: "admin" | "viewer";
+  csrf: string;
+  mustChangePassword: boolean;
+}
+
+export interface SetAcmeServerRequest {
+  directory?: string | null;
+  email?: string | null;
+  agree?: boolean | null;
+}
+
+export interface SetBalancerAddressRequest {
+  address: string;
+}
+
+export interface SetDnsNameRequest {
+  secret: string;
+  name: string;
+  server: string;
+  keyName: string;
+  algorithm?: string | null;
+}
+
+export interface SetDnsZoneRequest {
+  name: string;
+  port?: number | null;
+}
+
+export interface SetMailServerRequest {
+  server: string;
+  port?: number | null;
+  security?: null | "starttls" | "tls" | "none";
+  user?: string | null;
+  password?: string | null;
+  from: string;
+  to: string[];
+}
+
+export interface SetVirtualIpRequest {
+  address: string;
+  interface?: string | null;
+}
+
+export interface SetWebhookRequest {
+  url: string;
+  secret: string;
+  severity?: null | "notice" | "warning" | "alarm";
+}
+
+export interface SimulateScalingRequest {
+  load: {
+    minute: number;
+    work: number;
+  }[];
+  minutes?: number | null;
+  cloud?: string;
+  image?: string;
+  flavor?: string;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  command?: string[];
+  zone?: string;
+  minSize?: number;
+  maxSize?: number;
+  scaleOutThreshold?: number;
+  scaleInThreshold?: number;
+  scaleBy?: string;
+  fixedSize?: number;
+  schedules?: string[];
+  port?: number;
+  instancePort?: number;
+  protocol?: string;
+  healthPath?: string;
+  tlsPort?: number;
+  onlyTls?: boolean;
+  drainSeconds?: number;
+  requestTimeoutSeconds?: number;
+  maxConnectionsPerClient?: number;
+  trustedProxies?: string[];
+  dnsName?: string;
+  createBastion?: boolean;
+  bastionImage?: string;
+  bastionPort?: number;
+  vpnRoute?: string;
+  masquerade?: string;
+  blockTorrents?: boolean;
+  rollout?: {
+    mode?: string;
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
+}
+
+export interface Simulation {
+  size: number;
+  changes: {
+    seconds: number;
+    size: number;
+    why: string;
+  }[];
+}
+
+export interface StartBackupRequest {
+  to?: string | null;
+}
+
+export interface StartRotationRequest {
+  what: "nodes" | "authority";
+  node?: string | null;
+}
+
+export interface Status {
+  node: string;
+  active: boolean;
+  believedLeader: string;
+  cluster: Cluster;
+  masters: Masters;
+  nodes: {
+    items: Node[];
+    continue?: string;
+    revision: number;
+  };
+  probes: {
+    node: string;
+    host: string;
+    port: number;
+    result: "open" | "refused" | "silent";
+  }[];
+  clockMillis: number;
+}
+
+export interface TerminalInputRequest {
+  input?: string | null;
+  end?: boolean | null;
+  columns?: number | null;
+  rows?: number | null;
+}
+
+export interface Token {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  role: "admin" | "viewer";
+  createdBy: string;
+  expiresAt?: string;
+}
+
+export interface TokenList {
+  items: Token[];
+  continue?: string;
+  revision: number;
+}
+
+export interface TokenWithSecret {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  role: "admin" | "viewer";
+  createdBy: string;
+  expiresAt?: string;
+  token?: string;
+}
+
+export interface Topology {
+  masters: Node[];
+  workers: Node[];
+  inbounds: Inbound[];
+  routes: Route[];
+  edges: {
+    from: string;
+    to: string;
+  }[];
+  revision: number;
+}
+
+export interface UpdateAdminRequest {
+  name?: string | null;
+  role?: null | "admin" | "viewer";
+}
+
+export interface UpdateBackupScheduleRequest {
+  to?: string | null;
+  everyHours?: number | null;
+  keep?: number | null;
+  passphrase?: string | null;
+  endpoint?: string | null;
+  region?: string | null;
+  accessKey?: string | null;
+  secretKey?: string | null;
+}
+
+export interface UpdateClusterRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  environment?: Record<string, string | null>;
+  userData?: string | null;
+  cloud?: string | null;
+  provider?: string | null;
+  image?: string;
+  flavor?: string;
+  backendNetwork?: string;
+  keypair?: string;
+  capabilities?: string[];
+  maxProcesses?: number;
+  command?: string[];
+  zone?: string;
+  minSize?: number;
+  maxSize?: number;
+  scaleOutThreshold?: number;
+  scaleInThreshold?: number;
+  scaleBy?: string;
+  fixedSize?: number;
+  schedules?: string[];
+  port?: number;
+  instancePort?: number;
+  protocol?: string;
+  healthPath?: string;
+  tlsPort?: number;
+  onlyTls?: boolean;
+  drainSeconds?: number;
+  requestTimeoutSeconds?: number;
+  maxConnectionsPerClient?: number;
+  trustedProxies?: string[];
+  dnsName?: string;
+  createBastion?: boolean;
+  bastionImage?: string;
+  bastionPort?: number;
+  vpnRoute?: string;
+  masquerade?: string;
+  blockTorrents?: boolean;
+  rollout?: {
+    mode?: string;
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  };
+  rebalance?: boolean;
+  profileTitle?: string | null;
+  supportUrl?: string | null;
+  electionTimeoutMillis?: number | null;
+}
+
+export interface UpdateInboundRequest {
+  name?: string | null;
+  port?: number | null;
+  masquerade?: string | null;
+  route?: string | null;
+  blockTorrents?: boolean | null;
+  allowedNetworks?: string[] | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdateInstanceRequest {
+  name?: string | null;
+  running?: boolean | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdateNodeRequest {
+  name?: string | null;
+  zone?: string | null;
+  links?:
+    | {
+        number?: number | null;
+        address: string;
+        priority?: number | null;
+      }[]
+    | null;
+  publicAddress?: string | null;
+  coefficientMilli?: number | null;
+  availability?: null | "active" | "drained" | "maintenance";
+  standInSeconds?: number | null;
+  labels?: Record<string, string | null>;
+  role?: string | null;
+}
+
+export interface UpdateOwnClusterRequest {
+  name?: string | null;
+  profileTitle?: string | null;
+  supportUrl?: string | null;
+  electionTimeoutMillis?: number | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdateRouteRequest {
+  name?: string | null;
+  algorithm?: null | "leastLoaded" | "roundRobin";
+  labels?: Record<string, string | null>;
 }
 
 export interface User {
@@ -427,270 +1490,27 @@ export interface UserLinks {
   }[];
 }
 
-export interface Operation {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  type: string;
-  subject: string;
-  actor: string;
-  attempt: number;
-  cancelled: boolean;
-  parameters: Record<string, string>;
-  confirmation?: {
-    until: string;
-    triesLeft: number;
-    given: boolean;
-  };
-  status: {
-    state: "Pending" | "AwaitingCode" | "Running" | "Succeeded" | "Failed" | "Cancelled";
-    attempt: number;
-    stages: {
-      name: string;
-      state: "Pending" | "AwaitingCode" | "Running" | "Succeeded" | "Failed" | "Cancelled";
-      message: string;
-      startedAt?: string | null;
-      endedAt?: string | null;
-    }[];
-    log: string[];
-    result: string;
-  };
-}
-
-export interface Backups {
-  to?: string;
-  everyHours?: number;
-  keep?: number;
-  endpoint?: string;
-  region?: string;
-  lastGoodAt?: string;
-  nextAt?: string;
-  trouble: string;
-  items: {
-    name: string;
-    savedAt: string;
-    bytes: number;
-  }[];
-}
-
-export interface Certificates {
-  items: {
-    use: "authority" | "bought" | "console" | "node";
-    node: string;
-    name: string;
-    subject: string;
-    issuer: string;
-    issuedAt: string;
-    expiresAt: string;
-    keyPin: string;
-    fingerprint: string;
-    state: "valid" | "expiresSoon" | "expired" | "revoked";
-  }[];
+export interface UserList {
+  items: User[];
+  continue?: string;
   revision: number;
 }
 
-export interface Event {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
+export interface UserSettingsRequest {
+  name?: string | null;
+  enabled?: boolean | null;
+  dataLimitBytes?: number | null;
+  expiresAt?: string | null;
+  routes?: string[] | null;
+  note?: string | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface Webhook {
+  host: string;
   severity: "notice" | "warning" | "alarm";
-  reason: string;
-  subject: string;
-  text: string;
 }
 
-export interface Image {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  digest: string;
-  bytes: number;
-  layout: "archive" | "root";
-  whole: boolean;
-}
-
-export interface Flavor {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  cpuMillis: number;
-  memoryBytes: number;
-  diskBytes: number;
-}
-
-export interface Instance {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  image: string;
-  imageName: string;
-  flavor: string;
-  flavorName: string;
-  running: boolean;
-  command: string[];
-  environment: string[];
-  ports: {
-    outside: number;
-    inside: number;
-  }[];
-  class: "keep" | "replica" | "singleton";
-  node: string;
-  zone: string;
-  apart: string;
-  together: string;
-  prefer: string;
-  status: {
-    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
-    node: string;
-    why: string;
-    nodeName: string;
-    before: string;
-    beforeName: string;
-  };
-  cluster: string;
-  backendNetwork: string;
-  address: string;
-  keypair: string;
-  capabilities: string[];
-  maxProcesses: number;
-  userData: boolean;
-}
-
-export interface Cloud {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  authUrl: string;
-  region: string;
-  user: string;
-  domain: string;
-  project: string;
-  network: string;
-  publicNetwork: string;
-  dnsZone: string;
-}
-
-export interface Keypair {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  publicKey: string;
-}
-
-export interface Network {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  range: string;
-  instances: {
-    id: string;
-    name: string;
-    address: string;
-  }[];
-}
-
-export interface Domain {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  cluster: string;
-  acme: boolean;
-  serves: boolean;
-  expiresAt: string | null;
-  why: string;
-}
-
-export interface Session {
-  admin: string;
-  role: "admin" | "viewer";
-  csrf: string;
-  mustChangePassword: boolean;
-}
-
-export interface Admin {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  role: "admin" | "viewer";
-  mustChangePassword: boolean;
-}
-
-export interface AdminWithSecret {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  role: "admin" | "viewer";
-  mustChangePassword: boolean;
-  password?: string;
-}
-
-export interface Token {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  role: "admin" | "viewer";
-  createdBy: string;
-  expiresAt?: string;
-}
-
-export interface TokenWithSecret {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  role: "admin" | "viewer";
-  createdBy: string;
-  expiresAt?: string;
-  token?: string;
-}
-
-export interface Audit {
-  id: string;
-  name: string;
-  generation: number;
-  createdAt: string;
-  labels: Record<string, string>;
-  revision: number;
-  actor: string;
-  action: string;
-  subject: string;
-  detail: string;
+export interface WebhookAnswer {
+  answer: string;
 }

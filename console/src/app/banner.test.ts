@@ -29,7 +29,10 @@ it("names the other masters' consoles", () => {
   const nodes = [
     node("here", { ...master, publicAddress: "192.0.2.1" }),
     node("v6", { ...master, publicAddress: "2001:db8::1" }),
-    node("down", { ...master, status: { state: "Lost", since: "" } }),
+    node("down", {
+      ...master,
+      status: { state: "Lost", since: "", why: "", version: "", warnings: [] },
+    }),
     node("worker"),
   ];
   expect(otherMasters(nodes, "192.0.2.1:8443")).toEqual([

@@ -1,7 +1,7 @@
 import type { JoinRequest, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
 
-const META = { generation: 1, createdAt: "2026-01-01T00:00:00Z", revision: 1 };
+const META = { generation: 1, createdAt: "2026-01-01T00:00:00Z", revision: 1, labels: {} };
 
 export function node(name: string, fields: Partial<Node> = {}): Node {
   return {
@@ -17,7 +17,7 @@ export function node(name: string, fields: Partial<Node> = {}): Node {
     coefficientMilli: 1000,
     standInSeconds: null,
     keyPin: "0".repeat(64),
-    status: { state: "Ready", since: META.createdAt },
+    status: { state: "Ready", since: META.createdAt, why: "", version: "", warnings: [] },
     active: false,
     voter: false,
     live: null,
@@ -38,6 +38,8 @@ export function inbound(
     name,
     node: of,
     nodeName: of,
+    routeName: "",
+    bytesPerSecond: 0,
     route,
     protocol: "vlessReality",
     port: 443,
@@ -46,7 +48,7 @@ export function inbound(
     allowedNetworks: [],
     publicKey: "k",
     shortIds: ["ab"],
-    status: { state: "Active" },
+    status: { state: "Active", why: "", observedGeneration: 1 },
     online: 0,
     ...fields,
   };
@@ -69,6 +71,8 @@ export function joinRequest(name: string, fields: Partial<JoinRequest> = {}): Jo
     id: name,
     name,
     roles: ["worker"],
+    links: [],
+    keyPin: "",
     fingerprint: "3f2a 91c0 77de 05b4 e812",
     from: "192.0.2.9",
     expiresAt: "2026-05-04T13:00:00Z",
@@ -107,6 +111,11 @@ export function sample(of: string, at: string, rx = 10): NodeMetrics {
     txBytesPerSecond: 0,
     diskUsedBytes: 1,
     diskTotalBytes: 2,
+    clockAheadMillis: null,
+    inbounds: [],
+    links: [],
+    instances: [],
+    members: [],
     online: 3,
   };
 }

@@ -1,25 +1,17 @@
+import type * as api from "../schema";
+
 /**
  * What every resource answers with, flat beside its own fields. Times are RFC 3339, bytes are
  * integers.
  */
-export interface Meta {
-  id: string;
-  name: string;
-  /** Rises with every change of the wanted state. */
-  generation: number;
-  createdAt: string;
-  labels?: Record<string, string>;
-  /** The store revision of the last change of the wanted state: the ETag. */
-  revision: number;
-}
+export type Meta = Pick<
+  api.User,
+  "id" | "name" | "generation" | "createdAt" | "labels" | "revision"
+>;
 
-export interface Page<T> {
-  items: T[];
-  continue?: string;
-  revision: number;
-}
+export type Page<T> = Omit<api.UserList, "items"> & { items: T[] };
 
-export type Permission = "admin" | "viewer";
+export type Permission = api.Admin["role"];
 
 /** What a removal would do; asked for with `?plan=true`, changes nothing. */
 export interface Plan {

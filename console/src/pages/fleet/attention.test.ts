@@ -11,6 +11,8 @@ function operation(id: string, state: Operation["status"]["state"], createdAt: s
     id,
     name: id,
     generation: 1,
+    labels: {},
+    cancelled: false,
     revision: 1,
     createdAt,
     type: "node-connect",
@@ -30,14 +32,20 @@ describe("what needs attention", () => {
   });
 
   it("names a lost server once, not its inbounds too", () => {
-    const gone = node("w", { status: { state: "Lost", since: "", why: "No word." } });
-    const its = inbound("i", "w", "", { status: { state: "Unavailable" } });
+    const gone = node("w", {
+      status: { state: "Lost", since: "", why: "No word.", version: "", warnings: [] },
+    });
+    const its = inbound("i", "w", "", {
+      status: { state: "Unavailable", why: "", observedGeneration: 1 },
+    });
     const found = concernsOf({ ...none, nodes: [gone], inbounds: [its] }, now);
     expect(found.map((c) => [c.tone, c.title])).toEqual([["bad", "w is lost"]]);
   });
 
   it("puts the worst first", () => {
-    const warned = node("w", { status: { state: "Ready", since: "", warnings: ["Clock."] } });
+    const warned = node("w", {
+      status: { state: "Ready", since: "", warnings: ["Clock."], why: "", version: "" },
+    });
     const dead = { ...route("r"), status: { inbounds: 2, live: 0 } };
     const found = concernsOf({ ...none, nodes: [warned], routes: [dead] }, now);
     expect(found.map((c) => c.tone)).toEqual(["bad", "warn"]);

@@ -6,7 +6,13 @@ function masters(quorum: Partial<Masters["quorum"]>): Masters {
   return {
     items: [],
     epoch: "1.1",
-    quorum: { voters: 3, needed: 2, mayLose: 1, ok: true, fatalZones: [], ...quorum },
+    leader: "",
+    term: 1,
+    committed: 1,
+    changing: false,
+    at: "",
+    recovered: null,
+    quorum: { voters: 3, reached: 3, needed: 2, mayLose: 1, ok: true, fatalZones: [], ...quorum },
     revision: 1,
   };
 }

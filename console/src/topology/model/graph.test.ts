@@ -10,7 +10,10 @@ const nodes = [
 ];
 const inbounds = [
   inbound("a", "both", "r1", { online: 4 }),
-  inbound("b", "w", "r1", { status: { state: "Unavailable" }, online: 1 }),
+  inbound("b", "w", "r1", {
+    status: { state: "Unavailable", why: "", observedGeneration: 1 },
+    online: 1,
+  }),
   inbound("c", "w"),
   inbound("d", "w", "removed"),
 ];

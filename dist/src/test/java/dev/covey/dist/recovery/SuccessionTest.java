@@ -84,7 +84,7 @@ class SuccessionTest {
         assertThat(recovery.incarnation()).isEqualTo(2);
         assertThat(recovery.words("m1"))
                 .contains("master 'm3' began epoch 2 at 2031-01-01T03:00:00Z without this master");
-        assertThat(recovery.words("w9")).contains("newer than all that was kept");
+        assertThat(recovery.words("w9")).contains("joined after the recovered state");
         assertThat(Recovery.without(view, "w1")).isEmpty();
         assertThat(recovery.had().last()).isBetween(Scene.state().revision(), LEAP);
     }

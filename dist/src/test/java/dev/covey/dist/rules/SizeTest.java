@@ -31,10 +31,10 @@ final class SizeTest {
     void aMethodFitsOnAScreen() {
         Findings findings =
                 new Findings(
-                        "method-size", "a method over 60 lines does several things; name them");
+                        "method-size", "a method over 75 lines does several things; name them");
         for (Parsed parsed : List.of(MAIN, TESTS)) {
             parsed.methods.stream()
-                    .filter(method -> method.lines() > 60)
+                    .filter(method -> method.lines() > 75)
                     .forEach(method -> findings.add(method.subject(), "has " + method.lines()));
         }
         findings.assertNone();

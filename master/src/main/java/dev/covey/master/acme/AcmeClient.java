@@ -56,7 +56,7 @@ final class AcmeClient {
                             .create();
             return new Order(order);
         } catch (AcmeException | IllegalArgumentException e) {
-            throw failed("to take an order", String.valueOf(e.getMessage()));
+            throw failed("to accept the order", String.valueOf(e.getMessage()));
         }
     }
 
@@ -91,8 +91,8 @@ final class AcmeClient {
                     .orElseThrow(
                             () ->
                                     failed(
-                                            "to test names over HTTP",
-                                            "it does not for "
+                                            "to offer an HTTP-01 challenge",
+                                            "it offers none for "
                                                     + authorization.getIdentifier().getDomain()));
         }
 
@@ -116,11 +116,12 @@ final class AcmeClient {
                                                 .getError()
                                                 .map(AcmeClient::detail)
                                                 .orElse("no answer")
-                                        + " Port 80 there must be open to it");
+                                        + " Port 80 of that host must be reachable from the ACME"
+                                        + " server");
                     }
                 }
             } catch (AcmeException e) {
-                throw failed("to test the names", String.valueOf(e.getMessage()));
+                throw failed("to validate the domain names", String.valueOf(e.getMessage()));
             }
         }
 
@@ -131,11 +132,12 @@ final class AcmeClient {
                 order.execute(pair(key));
                 if (order.waitForCompletion(PATIENCE) != Status.VALID) {
                     throw failed(
-                            "to issue it", order.getError().map(AcmeClient::detail).orElse("no"));
+                            "to issue the certificate",
+                            order.getError().map(AcmeClient::detail).orElse("no"));
                 }
                 return new Issued(Pem.text(order.getCertificate().getCertificateChain()), key);
             } catch (AcmeException e) {
-                throw failed("to issue it", String.valueOf(e.getMessage()));
+                throw failed("to issue the certificate", String.valueOf(e.getMessage()));
             }
         }
     }

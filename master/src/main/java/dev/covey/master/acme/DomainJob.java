@@ -68,7 +68,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
                         issued.chain(), seals.seal(domain.key().specRow(), issued.key().pem()));
         context.step();
         steps.run(context, "certificate", new TakeDomainCertificate(id, certificate));
-        return "good until "
+        return "valid until "
                 + Pem.certificates(issued.chain()).getFirst().getNotAfter().toInstant();
     }
 
@@ -90,7 +90,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
             InetAddress.getAllByName(name);
         } catch (UnknownHostException e) {
             throw failed(
-                    "Expected '%s' to have an address in DNS, but it has none. Give it those of the workers that 'covey loadbalancer list' shows."
+                    "Expected '%s' to have an address in DNS, but it has none. Point it to the workers that 'covey loadbalancer list' shows."
                             .formatted(name));
         }
     }

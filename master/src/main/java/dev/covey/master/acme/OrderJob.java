@@ -65,7 +65,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
                             sealed(account));
             context.step();
             steps.run(context, "certificate", new TakeCertificate(certificate));
-            return "good until " + certificate.certificate().getNotAfter().toInstant();
+            return "valid until " + certificate.certificate().getNotAfter().toInstant();
         } finally {
             forget(context);
         }
@@ -84,7 +84,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
         for (AcmeClient.Question question : questions) {
             if (!check.passes(question)) {
                 context.log(
-                        "http://%s/ does not answer this master; asking the service all the same"
+                        "this master cannot fetch the challenge from http://%s/; requesting validation anyway"
                                 .formatted(question.name()));
             }
         }
@@ -95,7 +95,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
         try {
             answer(context, "no answers", Map.of());
         } catch (ProblemException e) {
-            context.log("the answers stay: " + e.getMessage());
+            context.log("could not remove the challenge responses: " + e.getMessage());
         }
     }
 

@@ -12,7 +12,7 @@ import dev.covey.master.api.forward.Mirror;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.live.Streams;
-import dev.covey.master.api.openapi.Document;
+import dev.covey.master.api.openapi.OpenApiEndpoint;
 import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.resource.AccountEndpoints;
 import dev.covey.master.api.resource.AddressEndpoints;
@@ -55,6 +55,7 @@ import dev.covey.master.api.resource.UserEndpoints;
 import dev.covey.master.api.resource.WebhookEndpoints;
 import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.api.shape.Live;
+import dev.covey.master.api.shape.ResourceViews;
 import dev.covey.master.api.system.EpochEndpoint;
 import dev.covey.master.api.system.Gauges;
 import dev.covey.master.api.system.SystemEndpoints;
@@ -179,7 +180,7 @@ public final class MasterApi implements AutoCloseable {
                             state.telemetry(),
                             state.quorum(),
                             state.store().leadership(),
-                            abroad.sights(),
+                            new ResourceViews(abroad.sights()),
                             () -> Fingerprint.of(ports.trust().authorities().get().current()));
             Commands commands = new Commands(state.store(), machine.time(), machine.ids(), decoded);
             this.desk = new Desk(reader, live, commands);
@@ -187,7 +188,8 @@ public final class MasterApi implements AutoCloseable {
             this.lists =
                     new Lists(
                             desk,
-                            new Streams(state.store(), reader, live, machine.clock()),
+                            new Streams(
+                                    state.store(), reader, live, abroad.sights(), machine.clock()),
                             authenticator);
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.gauges = new Gauges(reader, live);
@@ -239,7 +241,7 @@ public final class MasterApi implements AutoCloseable {
                                     () -> invitations.here(reader.local()))
                             .endpoints());
             all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
-            all.add(Document.endpoint(all));
+            all.add(OpenApiEndpoint.create());
             return List.copyOf(all);
         }
 

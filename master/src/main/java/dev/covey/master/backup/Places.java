@@ -57,7 +57,7 @@ public record Places(InstantSource clock) {
         return new ProblemException(
                 new Problem.Conflict(
                         "no_bucket_access",
-                        "Expected an access key for the bucket, but there is none. Give it with"
+                        "Expected an access key for the bucket, but there is none. Set one with"
                                 + " 'covey backup schedule'."));
     }
 }

@@ -1,7 +1,6 @@
 package dev.covey.master.connectivity;
 
 import dev.covey.model.Endpoint;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.Words;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -10,7 +9,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The result of one attempt to open a TCP connection to a node.
@@ -42,16 +40,7 @@ public record PortProbe(String node, Endpoint address, Result result) {
         }
     }
 
-    /** Shows it as the API does. */
-    public ObjectNode toJson() {
-        return Json.object()
-                .put("node", node)
-                .put("host", address.host())
-                .put("port", address.port())
-                .put("result", Words.of(result));
-    }
-
-    /** Reads what {@link #toJson} wrote. */
+    /** Reads a probe from the response of {@code GET /v1/status}. */
     public static PortProbe fromJson(JsonNode json) {
         Result result =
                 Stream.of(Result.values())

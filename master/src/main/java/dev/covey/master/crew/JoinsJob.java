@@ -126,8 +126,8 @@ public record JoinsJob(
         throw new ProblemException(
                 new Problem.Failed(
                         "not_joined",
-                        "Expected the instance to join within ten minutes, but it has not. 'covey"
-                                + " instance logs' says why."));
+                        "Expected the instance to join within ten minutes, but it has not. Check"
+                                + " 'covey instance logs'."));
     }
 
     private static boolean isReady(NodeStatus status) {

@@ -45,7 +45,7 @@ public record LeavesJob(Steps steps) implements Job {
         String id = Objects.requireNonNull(context.spec().parameters().get(Crew.INSTANCE));
         Optional<Resource<NodeSpec, NodeStatus>> node = Crew.node(context.resources(), id);
         if (node.isEmpty()) {
-            return "it is gone already";
+            return "the worker was already removed";
         }
         if (context.resources().get(Type.INSTANCE, id).isPresent()) {
             NodeInput drained = NodeInput.of(NodeSpec.Availability.DRAINED);
@@ -53,9 +53,9 @@ public record LeavesJob(Steps steps) implements Job {
                     context,
                     "drain",
                     new ChangeNode(node.get().id(), OptionalLong.empty(), drained));
-            return "it gets no more users";
+            return "the worker is drained";
         }
         steps.run(context, "remove", new DeleteNode(node.get().id(), OptionalLong.empty()));
-        return "it is gone";
+        return "the worker was removed";
     }
 }

@@ -58,8 +58,8 @@ final class Counting {
                                     Severity.WARNING,
                                     "usage_gap",
                                     node,
-                                    "Traffic of at most one reading interval may be missing: the"
-                                            + " core ended without a last reading."));
+                                    "Up to one interval of traffic may be uncounted: the core"
+                                            + " exited before its final reading."));
             case KNOWN_ALREADY -> tellCounted(session);
         }
     }

@@ -187,7 +187,10 @@ public final class Dispatch implements Loop.Step, Reception {
             conversation.heard(session, message);
             counting.goOn(session);
         } catch (RuntimeException e) {
-            LOG.error("a message of node {} ends its session", session.node(), e);
+            LOG.error(
+                    "closing the session of node {}: its message could not be handled",
+                    session.node(),
+                    e);
             session.end();
         }
     }

@@ -56,7 +56,7 @@ final class DuplicateDetector {
         } else {
             session.refuse(
                     "session_exists",
-                    "Another process of this node was heard a moment ago.",
+                    "Another process of this node still has a session.",
                     false,
                     null);
         }
@@ -79,7 +79,7 @@ final class DuplicateDetector {
                         .formatted(node.name());
         copy.refuse(RefusalCodes.DUPLICATE_NODE, message, false, null);
         String text =
-                "A copy of the disk of node '%s' runs on %s and is refused. 'covey doctor' there says how it becomes a node of its own."
+                "A copy of the disk of node '%s' runs on %s and is refused. Run 'covey doctor' there to learn how to make it a separate node."
                         .formatted(node.name(), address);
         events.write(
                 new EventSpec(

@@ -276,7 +276,7 @@ final class Ledger {
             } else if (row.map(Row::modRevision).orElse(0L) == node.rowRevision()) {
                 left.put(node, entry.getValue());
             } else {
-                LOG.warn("the traffic mark of node {} moved: it starts from there", node.node);
+                LOG.warn("the usage mark of node {} changed; resuming from it", node.node);
                 nodes.remove(node.node, node);
                 counted.accept(node.node);
             }

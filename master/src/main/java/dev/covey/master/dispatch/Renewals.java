@@ -38,7 +38,7 @@ final class Renewals {
                         () ->
                                 session.refuse(
                                         "malformed",
-                                        "Expected to hear of this node's certificate.",
+                                        "Expected the report to include this node's certificate.",
                                         false,
                                         null));
     }
@@ -72,7 +72,7 @@ final class Renewals {
             session.send(FromMaster.newBuilder().setRenewed(renewed));
         } else if (failure != null) {
             String why = Effector.problem(failure).message();
-            LOG.warn("node {} gets no new certificate: {}", session.node(), why);
+            LOG.warn("cannot renew the certificate of node {}: {}", session.node(), why);
             room.event(
                     Conversation.about(
                             Severity.ALARM,

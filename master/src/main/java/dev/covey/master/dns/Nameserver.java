@@ -99,7 +99,8 @@ final class Nameserver {
         try {
             update.present(name(MARK), Type.TXT, text);
         } catch (IOException e) {
-            throw failed("its record %s.%s is no text of ours".formatted(MARK, settings.name()));
+            throw failed(
+                    "its record %s.%s was not written by Covey".formatted(MARK, settings.name()));
         }
     }
 
@@ -164,7 +165,7 @@ final class Nameserver {
         return switch (answer.getRcode()) {
             case Rcode.REFUSED -> "the key may not change that name there (REFUSED)";
             case Rcode.NXRRSET, Rcode.YXRRSET -> "another master has sent a newer update";
-            default -> "it says " + Rcode.string(answer.getRcode());
+            default -> "it returned " + Rcode.string(answer.getRcode());
         };
     }
 
@@ -172,7 +173,7 @@ final class Nameserver {
         return new ProblemException(
                 new Problem.Failed(
                         "dns_failed",
-                        "Expected the DNS server %s to take updates of '%s' under the key '%s', but %s."
+                        "Expected the DNS server %s to accept updates of '%s' with the key '%s', but %s."
                                 .formatted(
                                         settings.server(),
                                         settings.name(),

@@ -64,7 +64,7 @@ public final class ZoneServer implements AutoCloseable {
             close();
             String now = String.valueOf(e.getMessage());
             if (!now.equals(trouble)) {
-                LOG.error("DNS questions cannot be answered on {}: {}", wanted, now);
+                LOG.error("cannot serve DNS on {}: {}", wanted, now);
             }
             trouble = now;
         }

@@ -85,7 +85,7 @@ public final class Errands implements Answers {
             }
             return begun;
         } catch (TimeoutException e) {
-            throw unavailable("Its worker does not answer. Look at 'covey node list'.");
+            throw unavailable("Its worker does not answer. Check 'covey node list'.");
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {

@@ -84,7 +84,8 @@ public record Parcels(Errands errands, Steps steps, Blobs images) {
             said = worker.exchange().next(LOOK);
         }
         String why =
-                said.map(Said::getFailure).orElse("Its worker is gone. Try again when it is back.");
+                said.map(Said::getFailure)
+                        .orElse("Its worker disconnected. Try again when it is back.");
         if (!why.isEmpty()) {
             throw new ProblemException(new Problem.Failed("image_failed", why));
         }

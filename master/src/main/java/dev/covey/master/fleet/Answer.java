@@ -59,8 +59,9 @@ public record Answer(int status, Function<String, Optional<String>> header, Cont
             throw new ProblemException(
                     new Problem.Failed(
                             "link_refused",
-                            "Expected the linked cluster to take the token, but it does not. Make"
-                                    + " one there with 'covey token create' and link it again."));
+                            "Expected the linked cluster to accept the token, but it does not."
+                                    + " Create one there with 'covey token create' and link it"
+                                    + " again."));
         }
         throw new ProblemException(
                 new Problem.Failed(

@@ -122,7 +122,7 @@ public final class RemoteClient {
                     coming.get(longest.toNanos(), TimeUnit.NANOSECONDS);
             return new Answer(answer.statusCode(), answer.headers()::firstValue, answer.body());
         } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no whole answer in " + longest.toSeconds() + " s");
+            throw new HttpTimeoutException("no complete response in " + longest.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HttpTimeoutException("interrupted");
@@ -154,13 +154,13 @@ public final class RemoteClient {
 
     private static String reason(IOException e, Contact contact) {
         if (Tls.problem(e).filter(p -> p.code().equals("authority_unknown")).isPresent()) {
-            return "its authority is not the one with the SHA-256 %s, so nothing was sent"
+            return "its CA does not have the SHA-256 digest %s, so nothing was sent"
                     .formatted(contact.caDigest());
         }
         String text =
                 switch (e) {
-                    case UnknownHostException _ -> "its name is not known here";
-                    case HttpConnectTimeoutException _ -> "nobody answers";
+                    case UnknownHostException _ -> "its name does not resolve";
+                    case HttpConnectTimeoutException _ -> "the connection timed out";
                     case IOException _ when e.getMessage() != null -> e.getMessage();
                     default -> "no connection";
                 };
@@ -171,7 +171,7 @@ public final class RemoteClient {
     private static ProblemException silent(Question question, Endpoint address) {
         return question.changes()
                 ? new ProblemException(new Problem.Unknown(question.requestId()))
-                : unavailable(address + ": no whole answer in time");
+                : unavailable(address + ": the response timed out");
     }
 
     private static ProblemException unavailable(String why) {

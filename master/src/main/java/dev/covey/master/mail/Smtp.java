@@ -79,7 +79,7 @@ final class Smtp {
         try {
             transport.close();
         } catch (MessagingException e) {
-            LOG.debug("the mail server has gone first");
+            LOG.debug("the mail server closed the connection first");
         }
     }
 

@@ -33,7 +33,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
     static ProblemException tooSlow(MailSettings settings, Duration bound) {
         return failed(
                 settings,
-                "to take a message within %d s".formatted(bound.toSeconds()),
+                "to accept a message within %d s".formatted(bound.toSeconds()),
                 "it has not answered",
                 "Check the port and the security setting.");
     }
@@ -52,19 +52,19 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         if (tls.isPresent()) {
             return failed(
                     settings,
-                    "to show a certificate for its name by a public authority",
+                    "to present a publicly trusted certificate for its name",
                     quoted(causes.getLast().getMessage()),
-                    "Name it as its certificate does, or use a relay on the masters.");
+                    "Use the name in its certificate, or a relay on the masters.");
         }
         Optional<Throwable> connection = first(causes, IOException.class);
         if (connection.isPresent()) {
             return failed(
                     settings,
-                    "to be reached",
+                    "to be reachable",
                     quoted(String.valueOf(connection.get())),
                     "Check the name and port, and that the masters can reach them.");
         }
-        return failed(settings, "to take a message", "it says: " + words(causes), "");
+        return failed(settings, "to accept a message", "it says: " + words(causes), "");
     }
 
     /** Some have got it, others were refused; empty if nobody has got it. */

@@ -89,7 +89,7 @@ record Cloud(Wire wire, Keystone keystone, Login login) {
             return wire.send(
                     service + " at " + request.uri().getAuthority(), request, login.authorities());
         } catch (IllegalArgumentException e) {
-            throw Trouble.strange(service + " at " + base, "that is no HTTP URL");
+            throw Trouble.strange(service + " at " + base, "that is not an HTTP URL");
         }
     }
 }

@@ -96,7 +96,7 @@ final class Keystone {
                     .POST(BodyPublishers.ofByteArray(Json.bytes(question(login))))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw Trouble.strange("'" + login.authUrl() + "'", "that is no HTTP URL");
+            throw Trouble.strange("'" + login.authUrl() + "'", "that is not an HTTP URL");
         }
     }
 

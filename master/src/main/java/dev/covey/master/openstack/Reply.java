@@ -44,7 +44,7 @@ record Reply(String who, int status, HttpHeaders headers, byte[] body) {
     JsonNode json(String field) {
         if (status / 100 == 3) {
             String where = headers.firstValue("Location").orElse("nowhere");
-            throw Trouble.strange(who, "it sends on to " + shortened(where));
+            throw Trouble.strange(who, "it redirects to " + shortened(where));
         }
         if (!isGood()) {
             throw Trouble.refused(refusal());

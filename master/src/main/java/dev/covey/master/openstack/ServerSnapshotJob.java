@@ -86,12 +86,12 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
         }
         if (!status.equals(Optional.of("active"))) {
             throw Trouble.refused(
-                    "The cloud gave up the image '%s'. Look at the server there, and try again."
+                    "The cloud failed to create the image '%s'. Check the server there and try again."
                             .formatted(image));
         }
     }
 
     private static RuntimeException early() {
-        return Trouble.refused("Its server is not there yet. Try again when it runs.");
+        return Trouble.refused("Its server does not exist yet. Try again when it is running.");
     }
 }

@@ -137,7 +137,7 @@ public final class StackKeeper {
             scope.confirmNow();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("this process ends", e);
+            throw new IllegalStateException("this process is shutting down", e);
         }
     }
 

@@ -134,8 +134,8 @@ public final class Stacks {
         boolean isUntrusted = reply.isForbidden() && login.byApplicationCredential();
         return isUntrusted
                 ? reply.refusal()
-                        + " Many clouds let application credentials order no stacks: log in with a"
-                        + " user's name and password."
+                        + " Many clouds do not let application credentials create stacks. Log in"
+                        + " with a user name and password."
                 : reply.refusal();
     }
 

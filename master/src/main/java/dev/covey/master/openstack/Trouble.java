@@ -22,7 +22,7 @@ final class Trouble {
     static ProblemException strange(String who, String why) {
         return failed(
                 "cloud_strange",
-                "Expected an answer of OpenStack from %s, but %s. Look at the address."
+                "Expected an OpenStack response from %s, but %s. Check the address."
                         .formatted(who, why));
     }
 
@@ -30,7 +30,7 @@ final class Trouble {
     static ProblemException login(Login login, String why) {
         return failed(
                 "cloud_login",
-                "Expected %s to let '%s' in, but it says: %s Look at user, domain, project and"
+                "Expected %s to authenticate '%s', but it returned: %s Check the user, domain, project and"
                                 .formatted(login.authUrl(), login.user(), why)
                         + " secret.");
     }

@@ -63,10 +63,10 @@ final class Wire {
             return new Reply(who, answer.statusCode(), answer.headers(), answer.body());
         } catch (TimeoutException e) {
             throw Trouble.silent(
-                    who, "there is no whole answer after %d s".formatted(longest.toSeconds()));
+                    who, "the response timed out after %d s".formatted(longest.toSeconds()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Trouble.silent(who, "this master ends");
+            throw Trouble.silent(who, "this master is shutting down");
         } catch (ExecutionException e) {
             throw Trouble.silent(who, reason(e));
         } finally {
@@ -88,7 +88,7 @@ final class Wire {
 
     private static String reason(ExecutionException e) {
         if (e.getCause() instanceof ConnectException) {
-            return "nobody answers there";
+            return "the connection failed";
         }
         return e.getCause() instanceof IOException io && io.getMessage() != null
                 ? Reply.shortened(io.getMessage())

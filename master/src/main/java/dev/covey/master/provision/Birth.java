@@ -32,7 +32,7 @@ record Birth(
         progress.started(Stage.CREATE);
         String place = zone.isEmpty() ? "" : " --zone " + Root.quote(zone);
         root.must(
-                "found the cluster",
+                "create the cluster",
                 Installation.PROGRAM
                         + " create --service --public-address "
                         + Root.quote(host)
@@ -52,7 +52,7 @@ record Birth(
         String token =
                 Root.last(
                         root.must(
-                                "make a token for this console",
+                                "create a token for this console",
                                 Installation.PROGRAM
                                         + " token create --role admin -- "
                                         + Root.quote(tokenName()),
@@ -60,7 +60,7 @@ record Birth(
                                 SHORT));
         String shown =
                 root.must(
-                        "see its authority",
+                        "read its CA digest",
                         Installation.PROGRAM + " cluster show -o json",
                         "",
                         SHORT);

@@ -85,7 +85,7 @@ public final class ConnectJob implements Job {
                 ports.invitation().withdraw(joinString);
             }
         } catch (ProblemException e) {
-            context.log("the node could not be taken off the list: " + e.problem().message());
+            context.log("could not remove the node: " + e.problem().message());
         }
     }
 

@@ -39,7 +39,7 @@ record Facts(
 
     static Facts gather(Root root) {
         String[] lines =
-                root.must("look at the server", QUESTIONS, "", Duration.ofSeconds(30)).split("\n");
+                root.must("inspect the server", QUESTIONS, "", Duration.ofSeconds(30)).split("\n");
         if (lines.length < 7) {
             throw refused(List.of("Expected a Linux server, but its responses cannot be parsed."));
         }

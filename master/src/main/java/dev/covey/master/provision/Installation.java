@@ -91,9 +91,7 @@ final class Installation {
         String directory =
                 shell.run("mktemp -d /tmp/covey-install.XXXXXXXX", "", SHORT).output().strip();
         if (!directory.matches("/tmp/covey-install\\.[A-Za-z0-9]{8}")) {
-            throw failed(
-                    "install_failed",
-                    "Expected to make a directory in /tmp of the server, but that failed.");
+            throw failed("install_failed", "Could not create a directory in /tmp on the server.");
         }
         undo.push("rm -rf " + Root.quote(directory));
         String archive = directory + "/covey.tar.gz";
@@ -108,8 +106,8 @@ final class Installation {
                     }
                 });
         String check = "echo '%s  %s' | sha256sum -c --status".formatted(order.digest(), archive);
-        root.must("receive the package undamaged", check, "", LONG);
-        progress.ended(Stage.UPLOAD, "all %d MiB are there, undamaged".formatted(size >> 20));
+        root.must("verify the package checksum", check, "", LONG);
+        progress.ended(Stage.UPLOAD, "uploaded and verified %d MiB".formatted(size >> 20));
         return archive;
     }
 
@@ -169,7 +167,7 @@ final class Installation {
     }
 
     private void rollBack(Root root) {
-        progress.log("it failed; undoing what was done to the server");
+        progress.log("installation failed; undoing the changes to the server");
         while (!undo.isEmpty()) {
             String command = undo.pop();
             try {

@@ -77,7 +77,7 @@ public record Installer(Vault vault, Supplier<Parcel> bundle, String version) {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new ProblemException(
-                        new Problem.Failed("interrupted", "This master stops leading."));
+                        new Problem.Failed("interrupted", "This master is losing leadership."));
             }
         }
 

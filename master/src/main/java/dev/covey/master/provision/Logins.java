@@ -42,12 +42,12 @@ final class Logins {
             if (pairs != null && pairs.iterator().hasNext()) {
                 return pairs.iterator().next();
             }
-            throw unreadable("no private key is in it");
+            throw unreadable("it contains no private key");
         } catch (IOException | GeneralSecurityException e) {
             throw unreadable(
                     text.contains("ENCRYPTED") || String.valueOf(e.getMessage()).contains("passw")
                             ? "it is protected by a passphrase"
-                            : "its form is not known");
+                            : "its format is not recognized");
         }
     }
 

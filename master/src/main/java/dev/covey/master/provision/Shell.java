@@ -64,7 +64,7 @@ public final class Shell implements AutoCloseable {
             }
             Integer exit = channel.getExitStatus();
             if (exit == null) {
-                throw failed("the connection broke off");
+                throw failed("the connection was lost");
             }
             return new Result(exit, out.text(), err.text());
         } catch (IOException e) {
@@ -105,7 +105,7 @@ public final class Shell implements AutoCloseable {
     }
 
     private static ProblemException failed(String why) {
-        return new ProblemException(new Problem.Failed("ssh_failed", "Over SSH " + why + "."));
+        return new ProblemException(new Problem.Failed("ssh_failed", "SSH error: " + why + "."));
     }
 
     @Override

@@ -136,7 +136,7 @@ public final class Ssh implements AutoCloseable {
     private static String reason(IOException e) {
         String message = e.getMessage();
         return message == null
-                ? "it hung up"
+                ? "the server closed the connection"
                 : message.replaceAll(
                                 "\\[ssh-connection]: |DefaultConnectFuture\\[\\S*]: |Failed"
                                         + " \\(\\w+\\) to \\w+: ",

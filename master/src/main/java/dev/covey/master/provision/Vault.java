@@ -45,8 +45,8 @@ public final class Vault {
             throw new ProblemException(
                     new Problem.Failed(
                             "credentials_gone",
-                            "Expected the credentials to log in with, but they are kept only once"
-                                    + " and in memory. Give them again."));
+                            "The credentials are no longer available: Covey keeps them in memory"
+                                    + " for one attempt only. Enter them again."));
         }
         return kept.login();
     }

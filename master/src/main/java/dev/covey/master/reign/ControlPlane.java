@@ -124,7 +124,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
     private Listener sendAway(Line line) {
         Optional<String> active = store().leadership().standing().leader();
         Refused.Builder refused =
-                Refused.newBuilder().setCode("not_active").setMessage("This master stands by.");
+                Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
         // Without knowing better, the list that the agent has is the better one.
         if (active.isPresent() && !active.equals(Optional.of(seat.self()))) {
 

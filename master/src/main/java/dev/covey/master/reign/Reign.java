@@ -194,7 +194,10 @@ final class Reign {
                     case HoldEffect _ -> ip.start(effect, scope);
                     case PublishEffect _ -> name.start(effect, scope);
                     case StackEffect _ -> stacks.start(effect, scope);
-                    default -> group.start(effect, scope);
+                    case ChangeEffect _ -> group.start(effect, scope);
+                    // Java seals only within a package; ArchitectureTest checks that no case is
+                    // missing.
+                    default -> throw new IllegalStateException("no handler for " + effect.id());
                 };
     }
 

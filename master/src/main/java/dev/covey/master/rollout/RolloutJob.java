@@ -131,7 +131,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
         int canary = spec.rollout().canary();
         return canary > 0 && fresh >= canary && state.leaving().isEmpty()
                 ? Optional.of(
-                        "%d of %d instances are new. 'covey cluster rollout' replaces the others."
+                        "%d of %d instances are updated. 'covey cluster rollout' replaces the others."
                                 .formatted(fresh, state.size()))
                 : Optional.empty();
     }

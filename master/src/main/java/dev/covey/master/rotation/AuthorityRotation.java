@@ -67,7 +67,7 @@ public final class AuthorityRotation implements Job {
             issue(context, now.issuing());
             now = forget(context, now);
         }
-        return "the authority is %s; make a backup now, older ones do not know it"
+        return "the CA is now %s; create a backup, because older ones do not include it"
                 .formatted(now.issuing().read().getSubjectX500Principal().getName());
     }
 
@@ -75,7 +75,7 @@ public final class AuthorityRotation implements Job {
     private void introduce(JobContext context, Anchor heir) throws InterruptedException {
         try {
             context.stage(Stage.BELIEVE.title());
-            until(context, "believe the new authority", held -> believes(held, heir));
+            until(context, "trust the new CA", held -> believes(held, heir));
         } catch (ProblemException e) {
             if (ports.isCancelled(context)) {
                 ClusterTrust now = trust(context).orElseThrow();
@@ -98,7 +98,7 @@ public final class AuthorityRotation implements Job {
         context.stage(Stage.FORGET.title());
         ClusterTrust settled = change(context, now.settled(), "settled");
         List<String> only = List.of(digest(settled.issuing()));
-        until(context, "give the old authority up", held -> held.believed().equals(only));
+        until(context, "stop trusting the old CA", held -> held.believed().equals(only));
         return settled;
     }
 
@@ -110,7 +110,7 @@ public final class AuthorityRotation implements Job {
             ports.command(context, string.id(), new DeleteJoinString(string.id()));
         }
         if (!all.isEmpty()) {
-            context.log("%d join strings are void: make new ones".formatted(all.size()));
+            context.log("%d join strings were revoked; create new ones".formatted(all.size()));
         }
     }
 

@@ -59,7 +59,7 @@ public final class KeyRotation implements Job {
         Set<String> ids = asked.stream().map(Resource::id).collect(Collectors.toSet());
         ports.until(
                 context,
-                "show new certificates",
+                "present new certificates",
                 () -> Ports.ready(context).stream().filter(n -> ids.contains(n.id())).toList(),
                 node -> KeyChange.of(context.resources().view(), node.id()).isEmpty());
         return asked.size() == 1
@@ -74,7 +74,7 @@ public final class KeyRotation implements Job {
     private static boolean keeps(JobContext context, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().mayVote()) {
             context.log(
-                    "'%s' keeps its key: masters replace theirs while all of them are there"
+                    "'%s' keeps its key: masters rotate keys only while all of them are online"
                             .formatted(node.name()));
         }
         return !node.spec().mayVote();

@@ -107,7 +107,7 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
         return new ProblemException(
                 new Problem.Failed(
                         "rotation_stuck",
-                        "Expected all nodes to %s within %d s, but these have not: %s%s. See 'covey events'; a retry goes on from here."
+                        "Expected all nodes to %s within %d s, but these have not: %s%s. See 'covey events'; a retry resumes from this step."
                                 .formatted(what, WITHIN.toSeconds(), names, others)));
     }
 }

@@ -80,6 +80,6 @@ public record Recovery(
                         .formatted(name, incarnation, at.truncatedTo(ChronoUnit.SECONDS))
                 + (left(node)
                         ? "this master. 'covey quorum diverged' lists what only it has."
-                        : "this node: it was removed since, or is newer than all that was kept.");
+                        : "this node: it was removed since, or joined after the recovered state.");
     }
 }

@@ -120,10 +120,10 @@ public final class Scheduler {
         String count = hosts.size() == 1 ? "1 " : hosts.size() + " ";
         return count
                 + switch (obstacle) {
-                    case ANOTHER_NODE -> "not the one it is meant for";
+                    case ANOTHER_NODE -> "not the requested node";
                     case ANOTHER_ZONE -> "not in zone '%s'".formatted(need.wish().zone());
                     case CLOSED -> closed(hosts);
-                    case FAILED -> "on which it did not run";
+                    case FAILED -> "on which it already failed";
                     case LEASH -> "that cannot stop a singleton by itself";
                     case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
                     case TOGETHER -> "without the others of '%s'".formatted(need.wish().together());

@@ -144,7 +144,7 @@ public final class SwapJob implements Job {
         begin(context, Stage.VOTE);
         int after = ports.quorum().view().voters().size() + (votes(to) ? 0 : 1);
         if (after == 2) {
-            context.log("until the old master has gone, the loss of either stops all changes");
+            context.log("until the old master is removed, losing either master blocks all writes");
         }
         until(
                 context,
@@ -171,7 +171,10 @@ public final class SwapJob implements Job {
             ports.pause().accept(LOOK_AGAIN);
         }
         long missing = missing(context);
-        context.log(missing == 0 ? "all of them do" : missing + " of them were not heard from yet");
+        context.log(
+                missing == 0
+                        ? "all nodes have reconnected"
+                        : missing + " nodes have not reconnected yet");
     }
 
     private long missing(JobContext context) {
@@ -204,8 +207,8 @@ public final class SwapJob implements Job {
         try {
             command(context, "undo", new RemoveMaster(to, context.operation()));
         } catch (ProblemException e) {
-            LOG.warn("the swap is not undone: {}", e.problem().message());
-            context.log("not undone: " + e.problem().message());
+            LOG.warn("could not roll back the swap: {}", e.problem().message());
+            context.log("rollback failed: " + e.problem().message());
         }
     }
 

@@ -87,10 +87,10 @@ public record Messenger(Opener opener, InstantSource time) {
 
     private static String reason(ExecutionException e) {
         if (e.getCause() instanceof ConnectException) {
-            return "nobody answers there";
+            return "the connection failed";
         }
         return e.getCause() instanceof SSLException
-                ? "it shows no certificate for its name by a public authority"
+                ? "it has no publicly trusted certificate for its name"
                 : "the connection broke";
     }
 
@@ -98,7 +98,7 @@ public record Messenger(Opener opener, InstantSource time) {
         return new ProblemException(
                 new Problem.Failed(
                         "webhook_failed",
-                        "Expected '%s' to take a message, but %s.".formatted(host, found)));
+                        "Expected '%s' to accept a message, but %s.".formatted(host, found)));
     }
 
     private static ProblemException notSetUp() {

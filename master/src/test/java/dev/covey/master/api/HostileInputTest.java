@@ -101,7 +101,7 @@ final class HostileInputTest {
                 "/sub/../../etc/passwd",
                 "/sub/AAAAAAAAAAAAAAAAAAAAAAAA",
                 "/console/../MasterApi.class",
-                "/dev/covey/master/api/openapi/schemas.json",
+                "/META-INF/MANIFEST.MF",
             })
     void aPathThatLeadsNowhereIsRefused(String path) throws IOException {
         String answer = raw("GET " + path + " HTTP/1.1\r\nHost: a\r\n" + authorization());

@@ -69,7 +69,7 @@ final class HostileClusterTest {
                                 Tasks.pause(Duration.ofMillis(100));
                             }
                         });
-        assertThat(refusal.message()).contains("no whole answer in time");
+        assertThat(refusal.message()).contains("the response timed out");
     }
 
     @Test
@@ -104,7 +104,7 @@ final class HostileClusterTest {
     void nothingIsSaidToAServerOfAnotherAuthority() {
         try (HostileServer server = new HostileServer(papers, HostileServer.text(""))) {
             Problem refusal = refusal(server, "ab".repeat(32));
-            assertThat(refusal.message()).contains("its authority is not the one with the SHA-256");
+            assertThat(refusal.message()).contains("its CA does not have the SHA-256");
             assertThat(server.heard).isEmpty();
         }
     }

@@ -138,6 +138,6 @@ final class SmtpTest {
     @Test
     void aServerThatIsNotThereIsNamed() {
         server.close();
-        assertThat(refusal()).contains("127.0.0.1:" + server.port(), "to be reached");
+        assertThat(refusal()).contains("127.0.0.1:" + server.port(), "to be reachable");
     }
 }

@@ -39,7 +39,7 @@ class HostileCloudTest {
         assertThat(wrong.toString()).doesNotContain("a wrong secret");
         assertThatThrownBy(() -> settle(wrong))
                 .isInstanceOf(ProblemException.class)
-                .hasMessageContaining("to let 'demo' in")
+                .hasMessageContaining("to authenticate 'demo'")
                 .hasMessageNotContaining("a wrong secret");
     }
 
@@ -108,7 +108,7 @@ class HostileCloudTest {
                         send(exchange, 302, "");
                     });
             assertThatThrownBy(() -> settle(cloud.login()))
-                    .hasMessageContaining("sends on to " + there);
+                    .hasMessageContaining("redirects to " + there);
             assertThat(stranger.requests()).isEmpty();
         }
     }
@@ -127,8 +127,9 @@ class HostileCloudTest {
     @Test
     void aCloudThatIsGoneIsToldSo() {
         cloud.close();
-        assertThatThrownBy(() -> settle(cloud.login())).hasMessageContaining("nobody answers");
+        assertThatThrownBy(() -> settle(cloud.login()))
+                .hasMessageContaining("the connection failed");
         Login noUrl = new Login("the cloud", "", "demo", "Default", "demo", "secret", "");
-        assertThatThrownBy(() -> settle(noUrl)).hasMessageContaining("no HTTP URL");
+        assertThatThrownBy(() -> settle(noUrl)).hasMessageContaining("not an HTTP URL");
     }
 }

@@ -127,7 +127,7 @@ class StacksTest {
         Login login = new Login(cloud.login().authUrl(), "", "its id", "", "", "right", "");
         cloud.refuse("POST /heat", 403, "Access was denied to this resource.");
         assertThat(stacks.settle(login, ORDER, () -> {}).why())
-                .contains("denied", "log in with a user's name and password");
+                .contains("denied", "Log in with a user name and password");
     }
 
     @Test

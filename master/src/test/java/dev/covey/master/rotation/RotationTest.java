@@ -112,7 +112,7 @@ final class RotationTest {
     void both_authorities_are_believed_before_the_new_one_issues_and_after_it_alone() {
         String old = Fingerprint.of(nodes.founding.certificate());
         begin(StartRotation.AUTHORITY, Map.of());
-        assertThat(run()).contains("make a backup");
+        assertThat(run()).contains("create a backup");
         String now = Fingerprint.of(nodes.issuing().certificate());
         assertThat(now).isNotEqualTo(old);
         assertThat(nodes.history).containsExactly("1 " + old, "2 " + old, "2 " + now, "1 " + now);

@@ -64,8 +64,7 @@ final class SchedulerTest {
         assertThat(placed(scheduler, apart)).isEmpty();
         assertThat(scheduler.why(apart)).contains("2 with another 'web'");
         assertThat(scheduler.why(need(1, new Wish("a", "y", "", ""))))
-                .isEqualTo(
-                        "No worker can take it: 1 not the one it is meant for; 1 not in zone 'y'.");
+                .isEqualTo("No worker can take it: 1 not the requested node; 1 not in zone 'y'.");
     }
 
     @Test

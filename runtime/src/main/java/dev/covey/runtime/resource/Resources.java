@@ -14,6 +14,7 @@ import dev.covey.model.json.Rows;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -108,5 +109,15 @@ public final class Resources {
     /** Decodes one row pair without a view. */
     static Resource<Spec, Status> decode(Key key, Row row, Optional<Row> status) {
         return Rows.read(key.kind(), row.value(), row.modRevision(), status.map(Row::value));
+    }
+
+    /** Returns this cluster, or refuses as unavailable while it is still being created. */
+    public Resource<OwnClusterSpec, ClusterStatus> needOwnCluster() {
+        String why = "Expected a cluster, but it is still being created. Try again.";
+        return ownCluster()
+                .orElseThrow(
+                        () ->
+                                new ProblemException(
+                                        new Problem.Unavailable(why, Duration.ofSeconds(1))));
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.master.api.door;
 import dev.covey.master.api.auth.Caller;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Request;
+import dev.covey.master.api.http.RequestBinder;
 import dev.covey.master.command.Asked;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
@@ -79,5 +80,10 @@ public record Call(
                     "malformed_header", "Expected header If-Match to be a revision in quotes.");
         }
         return OptionalLong.of(Long.parseLong(plain));
+    }
+
+    /** Reads the JSON body into a request record, or refuses it naming the field at fault. */
+    public <R extends Record> R body(Class<R> type) {
+        return RequestBinder.read(request().json(), type);
     }
 }

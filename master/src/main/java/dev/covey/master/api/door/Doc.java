@@ -1,33 +1,66 @@
 package dev.covey.master.api.door;
 
+import java.util.Optional;
+
 /**
- * What the API's document says of an endpoint.
+ * Describes an endpoint for the OpenAPI document.
  *
- * @param tag the group it is in
- * @param summary one line
- * @param request name of the schema of the body; empty for no body
- * @param status of success
- * @param response name of the schema of the answer, or a media type; empty for no content
+ * @param status the HTTP status of a success
  */
-public record Doc(String tag, String summary, String request, int status, String response) {
+public record Doc(String tag, String summary, Payload request, int status, Payload response) {
+    /**
+     * The body of a request or response.
+     *
+     * @param mediaType empty if there is no body
+     * @param type the record that defines a JSON body, or the items of a list
+     */
+    public record Payload(String mediaType, Optional<Class<?>> type, boolean list) {
+        /** No body. */
+        public static final Payload NONE = of("");
 
-    /** An endpoint that is read. */
-    public static Doc reads(String tag, String summary, String response) {
-        return new Doc(tag, summary, "", 200, response);
+        /** Returns a body without a schema. */
+        public static Payload of(String mediaType) {
+            return new Payload(mediaType, Optional.empty(), false);
+        }
+
+        /** Returns a JSON body. */
+        public static Payload of(Class<?> type) {
+            return new Payload("application/json", Optional.of(type), false);
+        }
     }
 
-    /** An endpoint that takes a body and answers with what it changed. */
-    public static Doc takes(String tag, String summary, String request, String response) {
-        return new Doc(tag, summary, request, 200, response);
+    /** Describes an endpoint that returns a record. */
+    public static Doc reads(String tag, String summary, Class<?> response) {
+        return new Doc(tag, summary, Payload.NONE, 200, Payload.of(response));
     }
 
-    /** An endpoint that makes something. */
-    public static Doc makes(String tag, String summary, String request, String response) {
-        return new Doc(tag, summary, request, 201, response);
+    /** Describes an endpoint that returns a body without a schema. */
+    public static Doc reads(String tag, String summary, String mediaType) {
+        return new Doc(tag, summary, Payload.NONE, 200, Payload.of(mediaType));
     }
 
-    /** An endpoint that answers with nothing. */
+    /** Describes an endpoint that returns a page of records. */
+    public static Doc lists(String tag, String summary, Class<?> item) {
+        return new Doc(
+                tag,
+                summary,
+                Payload.NONE,
+                200,
+                new Payload("application/json", Optional.of(item), true));
+    }
+
+    /** Describes an endpoint that takes a record and returns one. */
+    public static Doc takes(String tag, String summary, Class<?> request, Class<?> response) {
+        return new Doc(tag, summary, Payload.of(request), 200, Payload.of(response));
+    }
+
+    /** Describes an endpoint that creates a resource. */
+    public static Doc makes(String tag, String summary, Class<?> request, Class<?> response) {
+        return new Doc(tag, summary, Payload.of(request), 201, Payload.of(response));
+    }
+
+    /** Describes an endpoint without bodies. */
     public static Doc does(String tag, String summary) {
-        return new Doc(tag, summary, "", 204, "");
+        return new Doc(tag, summary, Payload.NONE, 204, Payload.NONE);
     }
 }

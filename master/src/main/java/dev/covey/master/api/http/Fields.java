@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Reads the fields of a JSON object that a stranger sent. A field of another type is refused by its
  * name, a field that nobody asked for by {@link #end()}. For one thread.
  */
-public final class Fields {
+final class Fields {
 
     private static final int MOST_ITEMS = 1000;
 
@@ -28,7 +28,7 @@ public final class Fields {
     private final Set<String> asked = new HashSet<>();
 
     /** Reads an object. */
-    public Fields(ObjectNode object) {
+    Fields(ObjectNode object) {
         this(object, "");
     }
 
@@ -37,18 +37,13 @@ public final class Fields {
         this.prefix = prefix;
     }
 
-    /** A text that must be there. */
-    public String text(String name) {
-        return optionalText(name).orElseThrow(() -> missing(name));
-    }
-
     /** A text, if it is there. */
-    public Optional<String> optionalText(String name) {
+    Optional<String> optionalText(String name) {
         return value(name).map(v -> checked(v, v.isString(), name, "a string").stringValue());
     }
 
     /** A whole number, if it is there. */
-    public Optional<Long> number(String name) {
+    Optional<Long> number(String name) {
         return value(name)
                 .map(
                         v -> {
@@ -58,12 +53,12 @@ public final class Fields {
     }
 
     /** A number that need not be whole, if it is there. */
-    public Optional<Double> decimal(String name) {
+    Optional<Double> decimal(String name) {
         return value(name).map(v -> checked(v, v.isNumber(), name, "a number").doubleValue());
     }
 
     /** A whole number within bounds, if it is there. */
-    public Optional<Integer> number(String name, int least, int most) {
+    Optional<Integer> number(String name, int least, int most) {
         return number(name)
                 .map(
                         v -> {
@@ -73,30 +68,23 @@ public final class Fields {
     }
 
     /** True or false, if it is there. */
-    public Optional<Boolean> flag(String name) {
+    Optional<Boolean> flag(String name) {
         return value(name)
                 .map(v -> checked(v, v.isBoolean(), name, "true or false").booleanValue());
     }
 
     /** A date in the form of RFC 3339, if it is there. */
-    public Optional<Instant> instant(String name) {
+    Optional<Instant> instant(String name) {
         return optionalText(name).map(text -> instant(name, text));
     }
 
-    /** True if the field is there and null. */
-    public boolean isNull(String name) {
-        asked.add(name);
-        JsonNode value = object.get(name);
-        return value != null && value.isNull();
-    }
-
     /** A list of texts, if it is there. */
-    public Optional<List<String>> texts(String name) {
+    Optional<List<String>> texts(String name) {
         return value(name).map(v -> texts(name, v));
     }
 
     /** The changes of an object of texts, in which null takes an entry away. */
-    public Map<String, Optional<String>> changes(String name) {
+    Map<String, Optional<String>> changes(String name) {
         Map<String, Optional<String>> changes = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> entry :
                 value(name).map(v -> object(name, v).properties()).orElse(Set.of())) {
@@ -109,12 +97,12 @@ public final class Fields {
     }
 
     /** An object with fields of its own, if it is there; its {@link #end()} must be called too. */
-    public Optional<Fields> fields(String name) {
+    Optional<Fields> fields(String name) {
         return value(name).map(v -> new Fields(object(name, v), prefix + name + "."));
     }
 
     /** A list of objects, if it is there. */
-    public Optional<List<Fields>> list(String name) {
+    Optional<List<Fields>> list(String name) {
         return value(name).map(v -> list(name, v));
     }
 
@@ -126,7 +114,7 @@ public final class Fields {
     }
 
     /** Refuses fields that nobody asked for. */
-    public void end() {
+    void end() {
         for (String name : object.propertyNames()) {
             if (!asked.contains(name)) {
                 throw refused(
@@ -171,7 +159,7 @@ public final class Fields {
         return (ObjectNode) checked(value, value.isObject(), name, "an object");
     }
 
-    private ProblemException missing(String name) {
+    ProblemException missing(String name) {
         return refused(prefix + name, "given", "missing");
     }
 

@@ -67,12 +67,14 @@ public final class Problems {
     /** The content of the answer. */
     public static ObjectNode details(Problem problem) {
         int status = status(problem);
-        ObjectNode details = Json.object();
-        details.put("type", "urn:covey:problem:" + problem.code());
-        details.put("title", title(status));
-        details.put("status", status);
-        details.put("code", problem.code());
-        details.put("detail", problem.message());
+        ObjectNode details =
+                Json.tree(
+                        new ProblemView(
+                                "urn:covey:problem:" + problem.code(),
+                                title(status),
+                                status,
+                                problem.code(),
+                                problem.message()));
         switch (problem) {
             case Problem.Invalid(String field, String expected, String found) ->
                     details.put("field", field).put("expected", expected).put("found", found);
@@ -132,4 +134,7 @@ public final class Problems {
     private static String seconds(Duration time) {
         return String.valueOf(Math.max(1, time.toSeconds()));
     }
+
+    /** The members that all problem details have (RFC 9457); some codes add more. */
+    public record ProblemView(String type, String title, int status, String code, String detail) {}
 }

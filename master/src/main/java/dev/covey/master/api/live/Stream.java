@@ -2,9 +2,11 @@ package dev.covey.master.api.live;
 
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.api.read.Reader;
+import dev.covey.master.api.resource.EventStreamSource;
 import dev.covey.master.api.shape.Live;
 import dev.covey.master.api.shape.QuorumState;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.ViewContext;
+import dev.covey.master.fleet.Sights;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -36,7 +38,8 @@ final class Stream {
     private final Store store;
     private final Reader reader;
     private final Live live;
-    private final Streams.Wish wish;
+    private final Sights linkedClusters;
+    private final EventStreamSource.Options options;
     private final Sse sse;
     private final Clock clock;
     private long seconds;
@@ -54,30 +57,38 @@ final class Stream {
         }
     }
 
-    Stream(Store store, Reader reader, Live live, Clock clock, Streams.Wish wish, Sse sse) {
+    Stream(
+            Store store,
+            Reader reader,
+            Live live,
+            Sights linkedClusters,
+            Clock clock,
+            EventStreamSource.Options options,
+            Sse sse) {
+        this.linkedClusters = linkedClusters;
         this.store = store;
         this.clock = clock;
         this.reader = reader;
         this.live = live;
-        this.wish = wish;
+        this.options = options;
         this.sse = sse;
         this.roles = Roles.of(live.quorum().view());
-        this.sights = live.sights().changes();
+        this.sights = linkedClusters.changes();
     }
 
     void run() throws IOException {
         Resources start = reader.local();
-        Affected affected = new Affected(wish.kinds(), cluster(start));
-        long after = wish.after().orElse(start.view().revision());
+        Affected affected = new Affected(options.kinds(), cluster(start));
+        long after = options.after().orElse(start.view().revision());
         if (after > start.view().revision()) {
             resync();
             return;
         }
-        if (wish.kinds().contains(Kind.USER)) {
+        if (options.kinds().contains(Kind.USER)) {
             start.list(Type.USER).forEach(user -> affected.user(user.id(), user.spec()));
         }
         try (Changes changes = new Changes(store, after)) {
-            if (wish.after().isEmpty()) {
+            if (options.after().isEmpty()) {
                 everything(start);
             }
             follow(changes, affected);
@@ -87,11 +98,11 @@ final class Stream {
     }
 
     private void everything(Resources resources) throws IOException {
-        Shapes shapes = new Shapes(resources, live);
+        ViewContext views = new ViewContext(resources, live);
         long revision = resources.view().revision();
-        for (Kind kind : wish.kinds()) {
+        for (Kind kind : options.kinds()) {
             for (Resource<?, ?> resource : present(resources, kind)) {
-                sse.send(name(kind, "put"), shapes.of(resource));
+                sse.send(name(kind, "put"), views.of(resource));
             }
         }
         sse.send("synced", revision, Json.object().put("revision", revision));
@@ -108,7 +119,7 @@ final class Stream {
     private void follow(Changes changes, Affected affected)
             throws IOException, InterruptedException {
         begun = clock.nanos();
-        while (wish.allowed().getAsBoolean()) {
+        while (options.allowed().getAsBoolean()) {
             Changes.Taken taken = changes.take(SECOND);
             if (taken.broken()) {
                 resync();
@@ -123,11 +134,11 @@ final class Stream {
 
     private void changed(Changes.Taken taken, Affected affected) throws IOException {
         Resources now = reader.local();
-        Shapes shapes = new Shapes(now, live);
+        ViewContext views = new ViewContext(now, live);
         for (Key key : affected.by(taken.rows(), now)) {
             Optional<? extends Resource<?, ?>> resource = Kinds.one(now, key);
             if (resource.isPresent()) {
-                sse.send(name(key.kind(), "put"), taken.revision(), shapes.of(resource.get()));
+                sse.send(name(key.kind(), "put"), taken.revision(), views.of(resource.get()));
             } else {
                 ObjectNode gone = Json.object().put("id", key.id());
                 sse.send(name(key.kind(), "delete"), taken.revision(), gone);
@@ -144,7 +155,7 @@ final class Stream {
         seconds = clock.since(begun).toSeconds();
         rolesChanged(revision);
         sightsChanged(revision);
-        if (wish.metrics()) {
+        if (options.metrics()) {
             for (NodeFigures figures : live.telemetry().latest()) {
                 sse.send("metrics.put", figures);
             }
@@ -165,15 +176,15 @@ final class Stream {
         }
         roles = now;
         Resources resources = reader.local();
-        Shapes shapes = new Shapes(resources, live);
+        ViewContext views = new ViewContext(resources, live);
         var cluster = resources.ownCluster();
-        if (wish.kinds().contains(Kind.CLUSTER) && cluster.isPresent()) {
-            sse.send(name(Kind.CLUSTER, "put"), revision, shapes.of(cluster.get()));
+        if (options.kinds().contains(Kind.CLUSTER) && cluster.isPresent()) {
+            sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster.get()));
         }
         for (var node : resources.list(Type.NODE)) {
-            if (wish.kinds().contains(Kind.NODE)
+            if (options.kinds().contains(Kind.NODE)
                     && !node.spec().roles().equals(Set.of(Role.WORKER))) {
-                sse.send(name(Kind.NODE, "put"), revision, shapes.of(node));
+                sse.send(name(Kind.NODE, "put"), revision, views.of(node));
             }
         }
         sse.flush();
@@ -181,16 +192,16 @@ final class Stream {
 
     /** How linked clusters are stands in no row either. */
     private void sightsChanged(long revision) throws IOException {
-        long now = live.sights().changes();
-        if (now == sights || !wish.kinds().contains(Kind.CLUSTER)) {
+        long now = linkedClusters.changes();
+        if (now == sights || !options.kinds().contains(Kind.CLUSTER)) {
             return;
         }
         sights = now;
         Resources resources = reader.local();
-        Shapes shapes = new Shapes(resources, live);
+        ViewContext views = new ViewContext(resources, live);
         for (var cluster : resources.list(Type.CLUSTER)) {
             if (!(cluster.spec() instanceof OwnClusterSpec)) {
-                sse.send(name(Kind.CLUSTER, "put"), revision, shapes.of(cluster));
+                sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster));
             }
         }
         sse.flush();
@@ -202,7 +213,7 @@ final class Stream {
     }
 
     private String name(Kind kind, String event) {
-        return wish.prefixed() ? kind.plural() + "." + event : event;
+        return options.prefixed() ? kind.plural() + "." + event : event;
     }
 
     private static Optional<String> cluster(Resources resources) {

@@ -4,7 +4,9 @@ import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.api.read.Reader;
+import dev.covey.master.api.resource.EventStreamSource;
 import dev.covey.master.api.shape.Live;
+import dev.covey.master.fleet.Sights;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -12,39 +14,24 @@ import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 
 /** Opens event streams, a bounded number at a time. Safe from any thread. */
-public final class Streams {
+public final class Streams implements EventStreamSource {
 
     private static final int MOST = 1000;
 
     private final Store store;
     private final Reader reader;
     private final Live live;
+    private final Sights linkedClusters;
     private final Clock clock;
     private final Semaphore room = new Semaphore(MOST);
 
-    /**
-     * What a stream is to carry.
-     *
-     * @param metrics whether it carries the nodes' figures every second
-     * @param prefixed whether events are named after their kind, as in {@code nodes.put}
-     * @param after the last revision that the client has seen, if it resumes
-     * @param allowed asked now and then: whether the client may still listen
-     */
-    public record Wish(
-            Set<Kind> kinds,
-            boolean metrics,
-            boolean prefixed,
-            OptionalLong after,
-            BooleanSupplier allowed) {}
-
     /** Streams of a store. */
-    public Streams(Store store, Reader reader, Live live, Clock clock) {
+    public Streams(Store store, Reader reader, Live live, Sights linkedClusters, Clock clock) {
+        this.linkedClusters = linkedClusters;
         this.clock = clock;
         this.store = store;
         this.reader = reader;
@@ -54,7 +41,8 @@ public final class Streams {
     /**
      * The answer that carries a stream; it ends when the client has gone or may no longer listen.
      */
-    public Response open(Wish wish) {
+    @Override
+    public Response open(EventStreamSource.Options options) {
         if (!room.tryAcquire()) {
             throw new ProblemException(
                     new Problem.LimitReached(
@@ -65,7 +53,15 @@ public final class Streams {
                 Sse.TYPE,
                 out -> {
                     try {
-                        new Stream(store, reader, live, clock, wish, new Sse(out)).run();
+                        new Stream(
+                                        store,
+                                        reader,
+                                        live,
+                                        linkedClusters,
+                                        clock,
+                                        options,
+                                        new Sse(out))
+                                .run();
                     } finally {
                         room.release();
                     }

@@ -1,13 +1,17 @@
 package dev.covey.master.api.resource;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.OmittedIfEmpty;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.AdminView;
+import dev.covey.master.api.shape.AuditView;
+import dev.covey.master.api.shape.TokenView;
 import dev.covey.master.command.access.ChangeAdmin;
 import dev.covey.master.command.access.CreateAdmin;
 import dev.covey.master.command.access.CreateToken;
@@ -17,9 +21,9 @@ import dev.covey.master.command.access.SetPassword;
 import dev.covey.model.Kind;
 import dev.covey.model.Permission;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
 import dev.covey.pki.password.PasswordRule;
 import dev.covey.runtime.ids.Ids;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +62,7 @@ public final class AccountEndpoints {
                 Endpoint.reads(
                         ADMINS,
                         Access.ADMIN,
-                        Doc.reads(ADMINS_TAG, "Lists administrators, by name.", "AdminList"),
+                        Doc.lists(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
                         call -> lists.of(call, Kind.ADMIN)),
                 Endpoint.writes(
                         Method.POST,
@@ -67,19 +71,23 @@ public final class AccountEndpoints {
                         Doc.makes(
                                 ADMINS_TAG,
                                 "Creates an administrator.",
-                                "NewAdmin",
-                                "AdminWithSecret"),
+                                CreateAdminRequest.class,
+                                AdminWithSecretView.class),
                         this::createAdmin),
                 Endpoint.reads(
                         ADMIN,
                         Access.ADMIN,
-                        Doc.reads(ADMINS_TAG, "Returns an administrator.", "Admin"),
+                        Doc.reads(ADMINS_TAG, "Returns an administrator.", AdminView.class),
                         this::getAdmin),
                 Endpoint.writes(
                         Method.PATCH,
                         ADMIN,
                         Access.ADMIN,
-                        Doc.takes(ADMINS_TAG, "Updates an administrator.", "AdminInput", "Admin"),
+                        Doc.takes(
+                                ADMINS_TAG,
+                                "Updates an administrator.",
+                                UpdateAdminRequest.class,
+                                AdminView.class),
                         this::changeAdmin),
                 Endpoint.writes(
                         Method.DELETE,
@@ -94,11 +102,10 @@ public final class AccountEndpoints {
                         Method.POST,
                         ADMIN + ":reset",
                         Access.ADMIN,
-                        Doc.takes(
+                        Doc.reads(
                                 ADMINS_TAG,
                                 "Resets an administrator's password.",
-                                "",
-                                "AdminWithSecret"),
+                                AdminWithSecretView.class),
                         this::reset));
     }
 
@@ -107,14 +114,17 @@ public final class AccountEndpoints {
                 Endpoint.reads(
                         TOKENS,
                         Access.ADMIN,
-                        Doc.reads(TOKENS_TAG, "Lists tokens, by name.", "TokenList"),
+                        Doc.lists(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
                         call -> lists.of(call, Kind.TOKEN)),
                 Endpoint.writes(
                         Method.POST,
                         TOKENS,
                         Access.ADMIN,
                         Doc.makes(
-                                TOKENS_TAG, "Creates an API token.", "NewToken", "TokenWithSecret"),
+                                TOKENS_TAG,
+                                "Creates an API token.",
+                                CreateTokenRequest.class,
+                                TokenWithSecretView.class),
                         this::createToken),
                 Endpoint.writes(
                         Method.DELETE,
@@ -125,7 +135,8 @@ public final class AccountEndpoints {
                 Endpoint.reads(
                         "/v1/audit",
                         Access.ADMIN,
-                        Doc.reads("audit", "Lists audit log entries, newest first.", "AuditList"),
+                        Doc.lists(
+                                "audit", "Lists audit log entries, newest first.", AuditView.class),
                         call -> lists.of(call, Kind.AUDIT)));
     }
 
@@ -135,11 +146,10 @@ public final class AccountEndpoints {
     }
 
     private Response createAdmin(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name");
-        Permission role = role(fields).orElse(Permission.ADMIN);
-        Optional<String> chosen = fields.optionalText("password");
-        fields.end();
+        var body = call.body(CreateAdminRequest.class);
+        String name = body.name();
+        Permission role = body.role().orElse(Permission.ADMIN);
+        Optional<String> chosen = body.password();
         String password = chosen.orElseGet(() -> PasswordRule.make(ids::secret));
         CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
         return chosen.isPresent()
@@ -148,14 +158,9 @@ public final class AccountEndpoints {
     }
 
     private Response changeAdmin(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateAdminRequest.class);
         ChangeAdmin change =
-                new ChangeAdmin(
-                        call.variable("admin"),
-                        call.ifMatch(),
-                        fields.optionalText("name"),
-                        role(fields));
-        fields.end();
+                new ChangeAdmin(call.variable("admin"), call.ifMatch(), body.name(), body.role());
         return desk.change(call, change);
     }
 
@@ -170,17 +175,46 @@ public final class AccountEndpoints {
     }
 
     private Response createToken(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(CreateTokenRequest.class);
         CreateToken create =
                 new CreateToken(
-                        fields.text("name"),
-                        role(fields).orElse(Permission.VIEWER),
-                        fields.instant("expiresAt"));
-        fields.end();
+                        body.name(), body.role().orElse(Permission.VIEWER), body.expiresAt());
         return desk.make(call, create, "token");
     }
 
-    private static Optional<Permission> role(Fields fields) {
-        return fields.optionalText("role").map(word -> Words.parse("role", word, Permission.class));
+    /** The request to create one admin. */
+    record CreateAdminRequest(String name, Optional<Permission> role, Optional<String> password) {
+
+        @Override
+        public String toString() {
+            return "CreateAdminRequest[redacted]";
+        }
+    }
+
+    /** The request to update the admin. */
+    record UpdateAdminRequest(Optional<String> name, Optional<Permission> role) {}
+
+    /** The request to create one token. */
+    record CreateTokenRequest(
+            String name, Optional<Permission> role, Optional<Instant> expiresAt) {}
+
+    /** Documents an administrator with a generated password. */
+    record AdminWithSecretView(
+            @JsonUnwrapped AdminView admin, @OmittedIfEmpty Optional<String> password) {
+
+        @Override
+        public String toString() {
+            return "AdminWithSecretView[redacted]";
+        }
+    }
+
+    /** Documents a new token with its secret. */
+    record TokenWithSecretView(
+            @JsonUnwrapped TokenView stored, @OmittedIfEmpty Optional<String> token) {
+
+        @Override
+        public String toString() {
+            return "TokenWithSecretView[redacted]";
+        }
     }
 }

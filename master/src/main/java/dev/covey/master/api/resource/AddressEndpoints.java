@@ -2,17 +2,19 @@ package dev.covey.master.api.resource;
 
 import static dev.covey.master.api.door.Endpoint.SELF;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.address.HostAddresses;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.fleet.ChangeAddress;
 import dev.covey.master.dns.Publisher;
 import dev.covey.model.Check;
+import dev.covey.model.ClusterSpec;
 import dev.covey.model.DnsName;
 import dev.covey.model.DnsZone;
 import dev.covey.model.Key;
@@ -23,6 +25,7 @@ import dev.covey.model.VirtualIp;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 
@@ -62,7 +65,7 @@ public final class AddressEndpoints {
                 sets(
                         "/virtual-ip",
                         "Sets the virtual IP that the active master holds.",
-                        "VirtualIpInput",
+                        SetVirtualIpRequest.class,
                         this::virtualIp),
                 deletes(
                         "/virtual-ip",
@@ -71,7 +74,7 @@ public final class AddressEndpoints {
                 sets(
                         "/dns-name",
                         "Keeps a name on an external DNS server pointed at the masters.",
-                        "DnsNameInput",
+                        SetDnsNameRequest.class,
                         this::dnsName),
                 deletes(
                         "/dns-name",
@@ -80,7 +83,7 @@ public final class AddressEndpoints {
                 sets(
                         "/balancer",
                         "Sets the address of a load balancer in front of the masters.",
-                        "BalancerInput",
+                        SetBalancerAddressRequest.class,
                         AddressEndpoints::balancer),
                 deletes(
                         "/balancer",
@@ -89,7 +92,7 @@ public final class AddressEndpoints {
                 sets(
                         "/dns-zone",
                         "Sets the DNS zone that every master serves.",
-                        "DnsZoneInput",
+                        SetDnsZoneRequest.class,
                         this::zone),
                 deletes(
                         "/dns-zone",
@@ -97,21 +100,17 @@ public final class AddressEndpoints {
                         was -> was.withDnsZone(Optional.empty())));
     }
 
-    /** Reads and tries what was asked for. */
-    private interface Reading {
-        UnaryOperator<StableAddress> read(Fields fields);
-    }
-
-    private Endpoint sets(String path, String summary, String shape, Reading reading) {
+    private <R extends Record> Endpoint sets(
+            String path,
+            String summary,
+            Class<R> request,
+            Function<R, UnaryOperator<StableAddress>> toChange) {
         return Endpoint.writes(
                 Method.PUT,
                 ADDRESS + path,
                 Access.ADMIN,
-                Doc.takes(TAG, summary, shape, "Cluster"),
-                call ->
-                        desk.change(
-                                call,
-                                change(call, reading.read(new Fields(call.request().json())))));
+                Doc.takes(TAG, summary, request, ClusterSpec.class),
+                call -> desk.change(call, change(call, toChange.apply(call.body(request)))));
     }
 
     private Endpoint deletes(String path, String summary, UnaryOperator<StableAddress> change) {
@@ -128,19 +127,17 @@ public final class AddressEndpoints {
     }
 
     private String cluster() {
-        return ClusterEndpoints.self(desk.reader().local()).id();
+        return desk.reader().local().needOwnCluster().id();
     }
 
-    private UnaryOperator<StableAddress> virtualIp(Fields fields) {
-        VirtualIp ip =
-                new VirtualIp(fields.text("address"), fields.optionalText("interface").orElse(""));
-        fields.end();
+    private UnaryOperator<StableAddress> virtualIp(SetVirtualIpRequest body) {
+        VirtualIp ip = new VirtualIp(body.address(), body.networkInterface().orElse(""));
         host.check(ip);
         return was -> was.withVirtualIp(Optional.of(ip));
     }
 
-    private UnaryOperator<StableAddress> dnsName(Fields fields) {
-        String secret = fields.text("secret");
+    private UnaryOperator<StableAddress> dnsName(SetDnsNameRequest body) {
+        String secret = body.secret();
         Check.that(
                 secret.length() <= LONGEST_SECRET && secret.matches("[A-Za-z0-9+/]+={0,2}"),
                 "secret",
@@ -148,32 +145,44 @@ public final class AddressEndpoints {
                 "something else");
         DnsName name =
                 new DnsName(
-                        fields.text("name").toLowerCase(Locale.ROOT),
-                        dev.covey.model.Endpoint.parse(
-                                "server", fields.text("server"), DnsName.PORT),
-                        fields.text("keyName"),
-                        fields.optionalText("algorithm").orElse("hmac-sha256"),
+                        body.name().toLowerCase(Locale.ROOT),
+                        dev.covey.model.Endpoint.parse("server", body.server(), DnsName.PORT),
+                        body.keyName(),
+                        body.algorithm().orElse("hmac-sha256"),
                         seals.seal(new Key(Kind.CLUSTER, cluster()).specRow(), secret));
-        fields.end();
         publisher.check(name, secret);
         return was -> was.withDnsName(Optional.of(name));
     }
 
-    private UnaryOperator<StableAddress> zone(Fields fields) {
+    private UnaryOperator<StableAddress> zone(SetDnsZoneRequest body) {
         DnsZone zone =
-                new DnsZone(
-                        fields.text("name").toLowerCase(Locale.ROOT),
-                        fields.number("port", 1, 65535).orElse(DnsName.PORT));
-        fields.end();
+                new DnsZone(body.name().toLowerCase(Locale.ROOT), body.port().orElse(DnsName.PORT));
         ports.accept(zone.port());
         return was -> was.withDnsZone(Optional.of(zone));
     }
 
-    private static UnaryOperator<StableAddress> balancer(Fields fields) {
+    private static UnaryOperator<StableAddress> balancer(SetBalancerAddressRequest body) {
         int usual = Ports.at(Ports.DEFAULT_BASE).https();
         dev.covey.model.Endpoint at =
-                dev.covey.model.Endpoint.parse("address", fields.text("address"), usual);
-        fields.end();
+                dev.covey.model.Endpoint.parse("address", body.address(), usual);
         return was -> was.withBalancer(Optional.of(at));
     }
+
+    /** The request to set the virtual IP. */
+    record SetVirtualIpRequest(
+            String address, @JsonProperty("interface") Optional<String> networkInterface) {}
+
+    /** The request to set the DNS name. */
+    record SetDnsNameRequest(
+            String secret,
+            String name,
+            String server,
+            String keyName,
+            Optional<String> algorithm) {}
+
+    /** The request to set the DNS zone. */
+    record SetDnsZoneRequest(String name, @IntRange(min = 1, max = 65535) Optional<Integer> port) {}
+
+    /** The request to set the balancer address. */
+    record SetBalancerAddressRequest(String address) {}
 }

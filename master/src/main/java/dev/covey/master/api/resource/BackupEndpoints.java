@@ -6,21 +6,23 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.OmittedIfEmpty;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.backup.SavedFiles;
 import dev.covey.master.backup.record.SaveRecord;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.fleet.ChangeBackups;
 import dev.covey.master.command.work.StartBackup;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.json.Json;
+import dev.covey.model.ClusterSpec;
 import dev.covey.runtime.ids.Ids;
+import java.time.Instant;
 import java.util.List;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /** Backups of this cluster. */
 public final class BackupEndpoints {
@@ -51,7 +53,7 @@ public final class BackupEndpoints {
                                 TAG,
                                 "Returns the backup destination, the schedule and the existing"
                                         + " backups.",
-                                "Backups"),
+                                BackupsView.class),
                         this::show),
                 Endpoint.writes(
                         Method.PATCH,
@@ -60,70 +62,106 @@ public final class BackupEndpoints {
                         Doc.takes(
                                 TAG,
                                 "Updates the backup destination and schedule.",
-                                "BackupsInput",
-                                "Cluster"),
+                                UpdateBackupScheduleRequest.class,
+                                ClusterSpec.class),
                         this::change),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        new Doc(TAG, "Starts a backup.", "NewBackup", 202, "Operation"),
+                        new Doc(
+                                TAG,
+                                "Starts a backup.",
+                                Doc.Payload.of(StartBackupRequest.class),
+                                202,
+                                Doc.Payload.of(OperationView.class)),
                         this::save));
     }
 
     private Response show(Call call) {
         Reading reading = desk.reading(call);
         SaveRecord saved = SaveRecord.of(reading.resources());
-        ObjectNode shape = Json.object();
-        saved.schedule().ifPresent(schedule -> show(shape, schedule));
-        saved.lastGood().ifPresent(at -> shape.put("lastGoodAt", at.toString()));
-        saved.next().ifPresent(at -> shape.put("nextAt", at.toString()));
-        SavedFiles.Found found = files.of(ClusterEndpoints.self(reading.resources()));
-        shape.put("trouble", found.trouble());
-        ArrayNode items = shape.putArray("items");
-        found.files()
-                .forEach(
-                        file ->
-                                items.addObject()
-                                        .put("name", file.name().toString())
-                                        .put("savedAt", file.name().savedAt().toString())
-                                        .put("bytes", file.bytes()));
-        return reading.mark(Response.json(shape));
-    }
-
-    private static void show(ObjectNode shape, BackupSchedule schedule) {
-        shape.put("to", schedule.to());
-        shape.put("everyHours", schedule.everyHours());
-        shape.put("keep", schedule.keep());
-        schedule.access()
-                .ifPresent(
-                        access ->
-                                shape.put("endpoint", access.endpoint())
-                                        .put("region", access.region()));
+        var schedule = saved.schedule();
+        var access = schedule.flatMap(BackupSchedule::access);
+        SavedFiles.Found found = files.of(reading.resources().needOwnCluster());
+        var items =
+                found.files().stream()
+                        .map(
+                                file ->
+                                        new BackupFile(
+                                                file.name().toString(),
+                                                file.name().savedAt(),
+                                                file.bytes()))
+                        .toList();
+        return reading.mark(
+                Response.json(
+                        new BackupsView(
+                                schedule.map(BackupSchedule::to),
+                                schedule.map(BackupSchedule::everyHours),
+                                schedule.map(BackupSchedule::keep),
+                                access.map(each -> each.endpoint()),
+                                access.map(each -> each.region()),
+                                saved.lastGood(),
+                                saved.next(),
+                                found.trouble(),
+                                items)));
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateBackupScheduleRequest.class);
         ChangeBackups.Wish wish =
                 new ChangeBackups.Wish(
-                        fields.optionalText("to"),
-                        fields.number("everyHours", 0, BackupSchedule.MOST_HOURS),
-                        fields.number("keep", 1, BackupSchedule.MOST_KEPT),
-                        fields.optionalText("passphrase"),
+                        body.to(),
+                        body.everyHours(),
+                        body.keep(),
+                        body.passphrase(),
                         new ChangeBackups.Bucket(
-                                fields.optionalText("endpoint"),
-                                fields.optionalText("region"),
-                                fields.optionalText("accessKey"),
-                                fields.optionalText("secretKey")));
-        fields.end();
-        String cluster = ClusterEndpoints.self(desk.reader().local()).id();
+                                body.endpoint(),
+                                body.region(),
+                                body.accessKey(),
+                                body.secretKey()));
+        String cluster = desk.reader().local().needOwnCluster().id();
         return desk.change(call, new ChangeBackups(cluster, wish, seals));
     }
 
     private Response save(Call call) {
-        Fields fields = new Fields(call.request().json());
-        StartBackup start = new StartBackup(ids.id(), fields.optionalText("to"));
-        fields.end();
+        var body = call.body(StartBackupRequest.class);
+        StartBackup start = new StartBackup(ids.id(), body.to());
         return desk.accept(call, start);
     }
+
+    /** The request to update the backup schedule. */
+    record UpdateBackupScheduleRequest(
+            Optional<String> to,
+            @IntRange(min = 0, max = BackupSchedule.MOST_HOURS) Optional<Integer> everyHours,
+            @IntRange(min = 1, max = BackupSchedule.MOST_KEPT) Optional<Integer> keep,
+            Optional<String> passphrase,
+            Optional<String> endpoint,
+            Optional<String> region,
+            Optional<String> accessKey,
+            Optional<String> secretKey) {
+
+        @Override
+        public String toString() {
+            return "UpdateBackupScheduleRequest[redacted]";
+        }
+    }
+
+    /** The request to start the backup. */
+    record StartBackupRequest(Optional<String> to) {}
+
+    /** The backup schedule and the backups at its destination. */
+    record BackupsView(
+            @OmittedIfEmpty Optional<String> to,
+            @OmittedIfEmpty Optional<Integer> everyHours,
+            @OmittedIfEmpty Optional<Integer> keep,
+            @OmittedIfEmpty Optional<String> endpoint,
+            @OmittedIfEmpty Optional<String> region,
+            @OmittedIfEmpty Optional<Instant> lastGoodAt,
+            @OmittedIfEmpty Optional<Instant> nextAt,
+            String trouble,
+            List<BackupFile> items) {}
+
+    /** One stored backup. */
+    record BackupFile(String name, Instant savedAt, long bytes) {}
 }

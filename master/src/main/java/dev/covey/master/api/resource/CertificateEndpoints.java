@@ -7,18 +7,17 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.CertificateShapes;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.trust.ChooseAcme;
 import dev.covey.master.command.trust.StartRotation;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.Check;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
+import dev.covey.model.ClusterSpec;
 import dev.covey.pki.x509.Authorities;
 import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.ids.Ids;
@@ -26,7 +25,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Certificates: which there are, and new ones in their place. */
 public final class CertificateEndpoints {
@@ -64,7 +62,10 @@ public final class CertificateEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists node, console and CA certificates.", "Certificates"),
+                        Doc.reads(
+                                TAG,
+                                "Lists node, console and CA certificates.",
+                                CertificatesView.class),
                         this::list),
                 Endpoint.writes(
                         Method.POST,
@@ -73,9 +74,9 @@ public final class CertificateEndpoints {
                         new Doc(
                                 TAG,
                                 "Rotates node keys and certificates, or the CA, without downtime.",
-                                "NewRotation",
+                                Doc.Payload.of(StartRotationRequest.class),
                                 202,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         this::rotate),
                 Endpoint.writes(
                         Method.PUT,
@@ -85,8 +86,8 @@ public final class CertificateEndpoints {
                                 TAG,
                                 "Enables a publicly trusted ACME certificate for the masters,"
                                         + " renewed automatically.",
-                                "AcmeInput",
-                                "Cluster"),
+                                SetAcmeServerRequest.class,
+                                ClusterSpec.class),
                         this::choose),
                 Endpoint.writes(
                         Method.DELETE,
@@ -102,14 +103,13 @@ public final class CertificateEndpoints {
     }
 
     private Response choose(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(SetAcmeServerRequest.class);
         AcmeSettings settings =
                 new AcmeSettings(
-                        fields.optionalText("directory").orElse(AcmeSettings.LETS_ENCRYPT),
-                        fields.optionalText("email").orElse(""),
+                        body.directory().orElse(AcmeSettings.LETS_ENCRYPT),
+                        body.email().orElse(""),
                         time.instant());
-        boolean agreed = fields.flag("agree").orElse(false);
-        fields.end();
+        boolean agreed = body.agree().orElse(false);
         Check.that(agreed, "agree", "true, to accept the ACME service's terms", false);
         if (OrderRecord.of(desk.reader().local()).names().isEmpty()) {
             throw Expect.conflict(
@@ -122,19 +122,15 @@ public final class CertificateEndpoints {
 
     private Response list(Call call) {
         Reading reading = desk.reading(call);
-        ObjectNode answer = Json.object();
-        new CertificateShapes(reading.resources(), time.instant())
-                .all()
-                .forEach(answer.putArray("items")::add);
-        answer.put("revision", reading.resources().view().revision());
-        return reading.mark(Response.json(answer));
+        var items = new CertificateShapes(reading.resources(), time.instant()).all();
+        return reading.mark(
+                Response.json(new CertificatesView(items, reading.resources().view().revision())));
     }
 
     private Response rotate(Call call) {
-        Fields fields = new Fields(call.request().json());
-        What what = Words.parse("what", fields.text("what"), What.class);
-        Optional<String> node = fields.optionalText("node");
-        fields.end();
+        var body = call.body(StartRotationRequest.class);
+        What what = body.what();
+        Optional<String> node = body.node();
         Check.that(
                 what == What.NODES || node.isEmpty(),
                 "node",
@@ -144,4 +140,14 @@ public final class CertificateEndpoints {
         String from = Fingerprint.of(authorities.get().current());
         return desk.accept(call, new StartRotation(ids.id(), type, node, from));
     }
+
+    /** The request to set the ACME server. */
+    record SetAcmeServerRequest(
+            Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
+
+    /** The request to start the rotation. */
+    record StartRotationRequest(What what, Optional<String> node) {}
+
+    /** All certificates of the cluster. */
+    record CertificatesView(List<CertificateShapes.CertificateView> items, long revision) {}
 }

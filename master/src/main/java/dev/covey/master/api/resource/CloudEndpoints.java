@@ -6,14 +6,15 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.CloudView;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.instances.CreateCloud;
 import dev.covey.master.command.instances.DeleteCloud;
 import dev.covey.master.openstack.Login;
+import dev.covey.master.openstack.Offer;
 import dev.covey.master.openstack.StackKeeper;
 import dev.covey.model.Check;
 import dev.covey.model.CloudSpec;
@@ -24,6 +25,7 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.x509.Pem;
 import dev.covey.runtime.ids.Ids;
 import java.util.List;
+import java.util.Optional;
 
 /** Clouds in which elastic clusters can run. One that does not let Covey in is refused. */
 public final class CloudEndpoints {
@@ -53,7 +55,7 @@ public final class CloudEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists clouds, by name.", "CloudList"),
+                        Doc.lists(TAG, "Lists clouds, by name.", CloudView.class),
                         call -> lists.of(call, Kind.CLOUD)),
                 Endpoint.writes(
                         Method.POST,
@@ -62,18 +64,21 @@ public final class CloudEndpoints {
                         Doc.makes(
                                 TAG,
                                 "Adds a cloud after verifying its credentials.",
-                                "NewCloud",
-                                "Cloud"),
+                                CreateCloudRequest.class,
+                                CloudView.class),
                         this::create),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a cloud.", "Cloud"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns a cloud.", CloudView.class),
+                        this::get),
                 Endpoint.reads(
                         ONE + "/offer",
                         Access.ADMIN,
                         Doc.reads(
                                 TAG,
                                 "Lists the cloud's resources that elastic clusters can use.",
-                                "CloudOffer"),
+                                Offer.class),
                         this::offer),
                 Endpoint.writes(
                         Method.DELETE,
@@ -96,36 +101,57 @@ public final class CloudEndpoints {
         return Response.json(Json.tree(keeper.offer(cloud)));
     }
 
-    private static String authorities(Fields fields) {
-        String pem = fields.optionalText("caCertificate").orElse("");
+    private static String authorities(CreateCloudRequest body) {
+        String pem = body.caCertificate().orElse("");
         // Refuses what is no certificate, before anybody is dialled.
         return pem.isEmpty() ? "" : Pem.text(Pem.certificates(pem));
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name");
+        var body = call.body(CreateCloudRequest.class);
+        String name = body.name();
         Check.name("name", name);
-        String secret = fields.text("secret");
+        String secret = body.secret();
         Check.text("secret", secret, 1, 4096);
         String id = ids.id();
         CloudSpec cloud =
                 new CloudSpec(
-                        fields.text("authUrl"),
-                        fields.optionalText("region").orElse(""),
+                        body.authUrl(),
+                        body.region().orElse(""),
                         new CloudSpec.Account(
-                                fields.text("user"),
-                                fields.optionalText("domain").orElse(""),
-                                fields.optionalText("project").orElse("")),
+                                body.user(), body.domain().orElse(""), body.project().orElse("")),
                         seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
-                        authorities(fields),
-                        fields.text("network"),
-                        fields.optionalText("publicNetwork").orElse(""),
-                        fields.optionalText("dnsZone").orElse(""));
-        fields.end();
+                        authorities(body),
+                        body.network(),
+                        body.publicNetwork().orElse(""),
+                        body.dnsZone().orElse(""));
         Menu menu = new Menu(keeper.offer(Login.of(cloud, secret)));
         menu.check("network", cloud.network());
         menu.check("publicNetwork", cloud.publicNetwork());
         return desk.make(call, new CreateCloud(id, name, cloud));
     }
+
+    /**
+     * The request to create one cloud.
+     *
+     * @param authUrl Keystone URL, such as https://cloud.example.org:5000/v3.
+     * @param user A user's name, or the id of an application credential.
+     * @param domain Domain of the user and the project; none with an application credential.
+     * @param network Default network for servers.
+     * @param publicNetwork External network for public addresses.
+     * @param dnsZone DNS zone for cluster names.
+     * @param caCertificate CA certificates in PEM format, if the cloud uses a private CA.
+     */
+    record CreateCloudRequest(
+            String name,
+            String secret,
+            String authUrl,
+            Optional<String> region,
+            String user,
+            Optional<String> domain,
+            Optional<String> project,
+            String network,
+            Optional<String> publicNetwork,
+            Optional<String> dnsZone,
+            Optional<String> caCertificate) {}
 }

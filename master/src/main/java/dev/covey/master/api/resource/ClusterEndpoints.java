@@ -6,22 +6,18 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.live.Streams;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.ClusterView;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.fleet.ChangeCluster;
-import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
-import dev.covey.model.Resource;
-import dev.covey.runtime.resource.Resources;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Clusters, and the stream of everything in this one. */
 public final class ClusterEndpoints {
@@ -47,18 +43,22 @@ public final class ClusterEndpoints {
                 Endpoint.live(
                         "/v1/clusters",
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists clusters.", "ClusterList"),
+                        Doc.lists(TAG, "Lists clusters.", ClusterView.class),
                         call -> lists.of(call, Kind.CLUSTER)),
                 Endpoint.live(
                         SELF,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns this cluster.", "Cluster"),
+                        Doc.reads(TAG, "Returns this cluster.", ClusterView.class),
                         this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         SELF,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Updates this cluster.", "ClusterInput", "Cluster"),
+                        Doc.takes(
+                                TAG,
+                                "Updates this cluster.",
+                                UpdateOwnClusterRequest.class,
+                                ClusterView.class),
                         this::change),
                 Endpoint.live(
                         SELF + "/watch",
@@ -73,21 +73,20 @@ public final class ClusterEndpoints {
 
     private Response get(Call call) {
         Reading reading = desk.reading(call);
-        return desk.show(reading, self(reading.resources()));
+        return desk.show(reading, reading.resources().needOwnCluster());
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateOwnClusterRequest.class);
         ChangeCluster change =
                 new ChangeCluster(
-                        self(desk.reader().local()).id(),
+                        desk.reader().local().needOwnCluster().id(),
                         call.ifMatch(),
-                        fields.optionalText("name"),
-                        fields.optionalText("profileTitle"),
-                        fields.optionalText("supportUrl"),
-                        fields.number("electionTimeoutMillis"),
-                        new Labels(fields.changes("labels")));
-        fields.end();
+                        body.name(),
+                        body.profileTitle(),
+                        body.supportUrl(),
+                        body.electionTimeoutMillis(),
+                        new Labels(body.labels()));
         return desk.change(call, change);
     }
 
@@ -101,16 +100,16 @@ public final class ClusterEndpoints {
         return lists.watch(call, kinds, metrics, true);
     }
 
-    /** The cluster that this store belongs to. */
-    static Resource<OwnClusterSpec, ClusterStatus> self(Resources resources) {
-        return resources
-                .ownCluster()
-                .orElseThrow(
-                        () ->
-                                new ProblemException(
-                                        new Problem.Unavailable(
-                                                "Expected a cluster, but it is still being created."
-                                                        + " Try again.",
-                                                java.time.Duration.ofSeconds(1))));
-    }
+    /**
+     * The request to update the own cluster.
+     *
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect
+     *     a new one: 500 to 30000.
+     */
+    record UpdateOwnClusterRequest(
+            Optional<String> name,
+            Optional<String> profileTitle,
+            Optional<String> supportUrl,
+            Optional<Long> electionTimeoutMillis,
+            Map<String, Optional<String>> labels) {}
 }

@@ -6,10 +6,10 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.Done;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Seals;
@@ -22,7 +22,6 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import java.util.List;
 
 /** Operations that begin only when a code is given. */
@@ -50,8 +49,8 @@ public final class Confirming {
                         Doc.takes(
                                 TAG,
                                 "Confirms an operation with its code.",
-                                "OperationCode",
-                                "Operation"),
+                                ConfirmOperationRequest.class,
+                                OperationView.class),
                         this::confirm),
                 Endpoint.reads(
                         ONE + "/code",
@@ -60,14 +59,13 @@ public final class Confirming {
                                 TAG,
                                 "Returns an operation's confirmation code. Requires root on the"
                                         + " active master.",
-                                "OperationCode"),
+                                Confirming.OperationCodeView.class),
                         this::code));
     }
 
     private Response confirm(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String code = fields.text("code");
-        fields.end();
+        var body = call.body(ConfirmOperationRequest.class);
+        String code = body.code();
         Check.text("code", code, 1, 64);
         String name = call.variable("operation");
         Done done = desk.done(call, new ConfirmOperation(name, code, seals));
@@ -113,7 +111,12 @@ public final class Confirming {
                                                         + " '%s' does not."
                                                                 .formatted(operation.name())));
         return Response.json(
-                Json.object()
-                        .put("code", seals.open(operation.key().specRow(), confirmation.code())));
+                new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
     }
+
+    /** The request to confirm the operation. */
+    record ConfirmOperationRequest(String code) {}
+
+    /** The code that an operation waits for. */
+    record OperationCodeView(String code) {}
 }

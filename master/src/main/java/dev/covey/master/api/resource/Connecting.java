@@ -1,7 +1,6 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.master.api.door.Call;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Problems;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Expect;
@@ -16,6 +15,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,13 +36,12 @@ public final class Connecting {
     }
 
     Response connect(Call call) {
-        Fields fields = new Fields(call.request().json());
-        Set<Role> roles = Servers.roles(fields.optionalText("role"));
-        String name = fields.optionalText("name").orElse("");
-        String zone = fields.optionalText("zone").orElse("");
-        Fields server = fields.fields("server").orElseThrow(() -> missing("server"));
+        var body = call.body(ConnectNodeRequest.class);
+        Set<Role> roles = Servers.roles(body.role());
+        String name = body.name().orElse("");
+        String zone = body.zone().orElse("");
+        var server = body.server();
         Provisioner.Access access = Servers.access(server);
-        fields.end();
         if (!name.isEmpty()) {
             Check.name("name", name);
         }
@@ -54,12 +53,12 @@ public final class Connecting {
     }
 
     /** A cluster is born there; its name must be free, since it is shown here at the end. */
-    Response found(Call call, Fields fields) {
-        String name = fields.text("name");
-        String zone = fields.optionalText("zone").orElse("");
-        Fields server = fields.fields("server").orElseThrow(() -> missing("server"));
+    Response found(Call call) {
+        var body = call.body(ConnectClusterRequest.class);
+        String name = body.name();
+        String zone = body.zone().orElse("");
+        var server = body.server();
         Provisioner.Access access = Servers.access(server);
-        fields.end();
         Check.name("name", name);
         Check.text("zone", zone, 0, 63);
         if (desk.reader().local().named(Type.CLUSTER, name).isPresent()) {
@@ -67,10 +66,6 @@ public final class Connecting {
         }
         Map<String, String> cluster = Map.of("name", name, "zone", zone);
         return started(call, Provisioner.CLUSTER_CONNECT, access, cluster);
-    }
-
-    private static RuntimeException missing(String field) {
-        return new ProblemException(new Problem.Invalid(field, "given", "missing"));
     }
 
     /** Nobody has said that this is the right machine: the caller is shown its key and decides. */
@@ -103,4 +98,15 @@ public final class Connecting {
         String subject = access.user() + "@" + access.host();
         return desk.accept(call, new StartOperation(id, type, subject, parameters));
     }
+
+    /** The request to connect the node. */
+    record ConnectNodeRequest(
+            Optional<String> role,
+            Optional<String> name,
+            Optional<String> zone,
+            Servers.SshServerRequest server) {}
+
+    /** The request to connect the cluster. */
+    record ConnectClusterRequest(
+            String name, Optional<String> zone, Servers.SshServerRequest server) {}
 }

@@ -7,7 +7,7 @@ import dev.covey.master.api.live.Kinds;
 import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.Live;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.ViewContext;
 import dev.covey.master.command.Actor;
 import dev.covey.master.command.Command;
 import dev.covey.master.command.Commands;
@@ -60,7 +60,7 @@ public final class Desk {
 
     /** Shows one resource. */
     Response show(Reading reading, Resource<?, ?> resource) {
-        ObjectNode shape = new Shapes(reading, live).of(resource);
+        Record shape = new ViewContext(reading, live).of(resource);
         return reading.mark(Response.json(shape)).with("ETag", etag(resource.revision()));
     }
 
@@ -159,7 +159,7 @@ public final class Desk {
             return written(
                     Response.json(Json.object().put("revision", done.revision())), call, done);
         }
-        ObjectNode shape = new Shapes(now, live).of(resource.get());
+        ObjectNode shape = Json.tree(new ViewContext(now, live).of(resource.get()));
         done.secret().ifPresent(secret -> shape.put(secretName, secret));
         return written(Response.json(status, shape), call, done)
                 .with("ETag", etag(resource.get().revision()));

@@ -5,11 +5,12 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.DomainView;
+import dev.covey.master.api.shape.ViewContext;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.domain.AddDomain;
 import dev.covey.master.command.domain.RemoveDomain;
@@ -21,7 +22,6 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.Pem;
@@ -32,8 +32,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Domains: names under which elastic clusters are reached by TLS. */
 public final class DomainEndpoints {
@@ -65,7 +63,8 @@ public final class DomainEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists the domains of an elastic cluster.", "DomainList"),
+                        Doc.lists(
+                                TAG, "Lists the domains of an elastic cluster.", DomainView.class),
                         this::list),
                 Endpoint.writes(
                         Method.POST,
@@ -75,8 +74,8 @@ public final class DomainEndpoints {
                                 TAG,
                                 "Adds a TLS domain to an elastic cluster, with your own certificate"
                                         + " or one from an ACME service.",
-                                "NewDomain",
-                                "Domain"),
+                                AddDomainRequest.class,
+                                DomainView.class),
                         this::add),
                 Endpoint.writes(
                         Method.DELETE,
@@ -96,29 +95,29 @@ public final class DomainEndpoints {
         Reading reading = desk.reading(call);
         Resources now = reading.resources();
         String cluster = now.need(Type.CLUSTER, call.variable("id")).id();
-        ObjectNode answer = Json.object();
-        ArrayNode items = answer.putArray("items");
-        Shapes shapes = new Shapes(now, desk.live());
-        now.list(Type.DOMAIN).stream()
-                .filter(domain -> domain.spec().cluster().equals(cluster))
-                .sorted(Comparator.comparing(Resource::name))
-                .forEach(domain -> items.add(shapes.of(domain)));
-        return reading.mark(Response.json(answer.put("revision", now.view().revision())));
+
+        ViewContext views = new ViewContext(now, desk.live());
+        var items =
+                now.list(Type.DOMAIN).stream()
+                        .filter(domain -> domain.spec().cluster().equals(cluster))
+                        .sorted(Comparator.comparing(Resource::name))
+                        .map(views::of)
+                        .toList();
+        return reading.mark(Response.json(new ResourceList<>(items, now.view().revision())));
     }
 
     private Response add(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name").toLowerCase(Locale.ROOT);
+        var body = call.body(AddDomainRequest.class);
+        String name = body.name().toLowerCase(Locale.ROOT);
         DnsName.check("name", name);
         String id = ids.id();
-        Optional<DomainSpec.Certificate> brought = brought(fields, name, id);
+        Optional<DomainSpec.Certificate> brought = brought(body, name, id);
         AcmeSettings acme =
                 new AcmeSettings(
-                        fields.optionalText("directory").orElse(AcmeSettings.LETS_ENCRYPT),
-                        fields.optionalText("email").orElse(""),
+                        body.directory().orElse(AcmeSettings.LETS_ENCRYPT),
+                        body.email().orElse(""),
                         time.instant());
-        boolean agreed = fields.flag("agree").orElse(false);
-        fields.end();
+        boolean agreed = body.agree().orElse(false);
         Check.that(
                 agreed != brought.isPresent(),
                 "agree",
@@ -138,9 +137,10 @@ public final class DomainEndpoints {
     }
 
     /** What would not work is refused before any load balancer has it. */
-    private Optional<DomainSpec.Certificate> brought(Fields fields, String name, String id) {
-        Optional<String> chain = fields.optionalText("certificate");
-        Optional<String> key = fields.optionalText("key");
+    private Optional<DomainSpec.Certificate> brought(
+            AddDomainRequest body, String name, String id) {
+        Optional<String> chain = body.certificate();
+        Optional<String> key = body.key();
         Check.that(
                 chain.isPresent() == key.isPresent(),
                 "key",
@@ -158,5 +158,29 @@ public final class DomainEndpoints {
                             Pem.text(certificates),
                             seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
                 });
+    }
+
+    /**
+     * The request to add the domain.
+     *
+     * @param name A full DNS name, such as www.example.org.
+     * @param directory ACME directory URL. Defaults to Let's Encrypt.
+     * @param email Contact address for the ACME account.
+     * @param agree Accepts the ACME server's terms of service.
+     * @param certificate Certificate chain in PEM format.
+     * @param key Its unencrypted key, in PEM.
+     */
+    record AddDomainRequest(
+            String name,
+            Optional<String> directory,
+            Optional<String> email,
+            Optional<Boolean> agree,
+            Optional<String> certificate,
+            Optional<String> key) {
+
+        @Override
+        public String toString() {
+            return "AddDomainRequest[redacted]";
+        }
     }
 }

@@ -1,7 +1,9 @@
 package dev.covey.master.api.resource;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.door.Call;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
+import dev.covey.master.api.http.RequestBinder;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Done;
 import dev.covey.master.command.Labels;
@@ -9,6 +11,7 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.command.instances.ChangeElastic;
 import dev.covey.master.command.instances.CreateElastic;
 import dev.covey.master.command.instances.DeleteElastic;
+import dev.covey.master.command.instances.ElasticForm;
 import dev.covey.master.command.instances.ElasticSecrets;
 import dev.covey.master.openstack.StackKeeper;
 import dev.covey.master.scaling.Simulation;
@@ -29,6 +32,7 @@ import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -65,30 +69,29 @@ public final class ElasticClusters {
     }
 
     Response create(Call call) {
-        ObjectNode body = call.request().json();
-        Fields fields = new Fields(body);
-        String name = fields.text("name");
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        String name = body.name().orElse("");
         Check.name("name", name);
-        ObjectNode form = form(body);
-        cloud(fields)
+        ObjectNode form = form(json);
+        cloud(body)
                 .ifPresent(
                         cloud -> {
                             form.put("cloud", cloud.id());
                             check(cloud, form);
                         });
         return desk.accept(
-                call, new CreateElastic(ids.id(), ids.id(), name, form, secrets(fields), seals));
+                call, new CreateElastic(ids.id(), ids.id(), name, form, secrets(body), seals));
     }
 
-    private static ElasticSecrets secrets(Fields fields) {
-        return new ElasticSecrets(fields.changes("environment"), fields.optionalText("userData"));
+    private static ElasticSecrets secrets(ElasticIdentityRequest body) {
+        return new ElasticSecrets(body.environment(), body.userData());
     }
 
     /** Where it is to run, if not on workers. Nobody need name the only cloud that there is. */
-    private Optional<Resource<CloudSpec, NoStatus>> cloud(Fields fields) {
-        Optional<String> name = fields.optionalText("cloud").filter(text -> !text.isEmpty());
-        String provider =
-                fields.optionalText("provider").orElse(name.isPresent() ? OPENSTACK : WORKERS);
+    private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
+        Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
+        String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
         Check.that(
                 provider.equals(OPENSTACK) || (provider.equals(WORKERS) && name.isEmpty()),
                 "provider",
@@ -116,9 +119,9 @@ public final class ElasticClusters {
     }
 
     Response change(Call call, String cluster) {
-        ObjectNode body = call.request().json();
-        Fields fields = new Fields(body);
-        ObjectNode form = form(body);
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        ObjectNode form = form(json);
         Resources now = desk.reader().local();
         now.need(Type.CLUSTER, cluster)
                 .spec()
@@ -134,17 +137,17 @@ public final class ElasticClusters {
                                 cluster,
                                 call.ifMatch(),
                                 ids.id(),
-                                fields.optionalText("name"),
+                                body.name(),
                                 form,
-                                secrets(fields),
-                                new Labels(fields.changes("labels")),
+                                secrets(body),
+                                new Labels(body.labels()),
                                 seals));
         boolean started = done.subject().filter(s -> s.kind() == Kind.OPERATION).isPresent();
         return desk.shown(started ? 202 : 200, call, done);
     }
 
-    private static ObjectNode form(ObjectNode body) {
-        ObjectNode form = body.deepCopy();
+    private static ObjectNode form(ObjectNode json) {
+        ObjectNode form = json.deepCopy();
         form.remove(BESIDE);
         return form;
     }
@@ -157,37 +160,35 @@ public final class ElasticClusters {
 
     /** What the autoscaler would do with a load that the caller makes up. */
     Response simulate(Call call, Resource<ClusterSpec, ClusterStatus> cluster) {
-        ObjectNode body = call.request().json();
-        Fields fields = new Fields(body);
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, SimulatedLoadRequest.class);
         List<Simulation.Demand> load =
-                fields.list("load").orElse(List.of()).stream()
+                body.load().stream()
                         .map(ElasticClusters::demand)
                         .sorted(Comparator.comparing(Simulation.Demand::from))
                         .toList();
         Check.that(!load.isEmpty(), "load", "at least one entry", "none");
         Check.most("load", load.size(), MOST_DEMANDS);
-        long minutes = fields.number("minutes", 1, MOST_MINUTES).orElse(60);
-        ObjectNode form = form(body);
+        long minutes = body.minutes().orElse(60);
+        ObjectNode form = form(json);
         form.remove(List.of("load", "minutes"));
         Scale scale = ChangeElastic.tried(cluster.spec().elastic().orElseThrow(), form);
-        ObjectNode answer = Json.object().put("size", scale.least());
-        ArrayNode changes = answer.putArray("changes");
-        for (Simulation.Change change :
-                new Simulation(scale).play(scale.least(), load, Duration.ofMinutes(minutes))) {
-            changes.addObject()
-                    .put("seconds", change.at().toSeconds())
-                    .put("size", change.size())
-                    .put("why", change.why());
-        }
-        return Response.json(answer);
+        var changes =
+                new Simulation(scale)
+                        .play(scale.least(), load, Duration.ofMinutes(minutes)).stream()
+                                .map(
+                                        each ->
+                                                new SizeChange(
+                                                        each.at().toSeconds(),
+                                                        each.size(),
+                                                        each.why()))
+                                .toList();
+        return Response.json(new SimulationView(scale.least(), changes));
     }
 
-    private static Simulation.Demand demand(Fields fields) {
+    private static Simulation.Demand demand(LoadStepRequest json) {
         Simulation.Demand demand =
-                new Simulation.Demand(
-                        Duration.ofMinutes(fields.number("minute", 0, MOST_MINUTES).orElse(0)),
-                        fields.decimal("work").orElse(0.0));
-        fields.end();
+                new Simulation.Demand(Duration.ofMinutes(json.minute()), json.work());
         Check.that(
                 demand.work() >= 0 && demand.work() <= MOST_WORK,
                 "load.work",
@@ -227,4 +228,44 @@ public final class ElasticClusters {
                 .put("id", resource.id())
                 .put("name", resource.name());
     }
+
+    /**
+     * The load step in a request.
+     *
+     * @param work Requests a second or connections in total; for CPU, the number of fully busy
+     *     instances.
+     */
+    record LoadStepRequest(@IntRange(min = 0, max = MOST_MINUTES) int minute, double work) {}
+
+    /** The request fields that are not merged into the {@link ElasticForm}. */
+    record ElasticIdentityRequest(
+            Optional<String> name,
+            Map<String, Optional<String>> labels,
+            Map<String, Optional<String>> environment,
+            Optional<String> userData,
+            Optional<String> cloud,
+            Optional<String> provider) {}
+
+    /**
+     * The simulated load in a request.
+     *
+     * @param minutes Length of the simulation; default: 60.
+     */
+    record SimulatedLoadRequest(
+            List<LoadStepRequest> load,
+            @IntRange(min = 1, max = MOST_MINUTES) Optional<Integer> minutes) {}
+
+    /** The load to simulate, and the settings to try. */
+    record SimulateScalingRequest(
+            @JsonUnwrapped SimulatedLoadRequest load, @JsonUnwrapped ElasticForm settings) {}
+
+    /**
+     * The initial size and the changes in a simulation.
+     *
+     * @param size Initial number of instances.
+     */
+    record SimulationView(int size, List<SizeChange> changes) {}
+
+    /** One scaling decision. */
+    record SizeChange(long seconds, int size, String why) {}
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.api.resource;
 
+import dev.covey.master.api.http.OmittedIfEmpty;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateOrder;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
@@ -15,11 +15,10 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What a machine is given that was let in: certificates, masters, and the keys of a master. */
 public final class Enrolment {
@@ -49,32 +48,42 @@ public final class Enrolment {
         this.ids = ids;
     }
 
-    ObjectNode papers(
+    JoinedView papers(
             Resources resources, Resource<NodeSpec, NodeStatus> node, SigningRequest signing) {
-        var cluster = ClusterEndpoints.self(resources);
+        var cluster = resources.needOwnCluster();
         CertificateOrder order =
                 CertificateOrder.node(cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
         List<X509Certificate> chain =
                 keys.get().authority().issue(order, time.instant(), ids::secret);
-        ObjectNode papers = Json.object();
-        papers.put("clusterId", cluster.id());
-        papers.put("clusterName", cluster.name());
-        papers.put("nodeId", node.id());
-        papers.put("name", node.name());
-        certificates(papers.putArray("chain"), chain);
-        certificates(papers.putArray("authorities"), authorities.get().certificates());
-        papers.put("masters", base64(masters.apply(resources)));
-        if (node.spec().master()) {
-            papers.put("sealedKeys", base64(keys.get().wrapFor(signing.key())));
-        }
-        return papers;
+        return new JoinedView(
+                cluster.id(),
+                cluster.name(),
+                node.id(),
+                node.name(),
+                certificates(chain),
+                certificates(authorities.get().certificates()),
+                base64(masters.apply(resources)),
+                node.spec().master()
+                        ? Optional.of(base64(keys.get().wrapFor(signing.key())))
+                        : Optional.empty());
     }
 
-    private static void certificates(ArrayNode list, List<X509Certificate> certificates) {
-        certificates.forEach(c -> list.add(base64(Fingerprint.der(c))));
+    private static List<String> certificates(List<X509Certificate> certificates) {
+        return certificates.stream().map(each -> base64(Fingerprint.der(each))).toList();
     }
 
     private static String base64(byte[] content) {
         return Base64.getEncoder().encodeToString(content);
     }
+
+    /** The credentials of a node that has joined; binary fields are base64. */
+    record JoinedView(
+            String clusterId,
+            String clusterName,
+            String nodeId,
+            String name,
+            List<String> chain,
+            List<String> authorities,
+            String masters,
+            @OmittedIfEmpty Optional<String> sealedKeys) {}
 }

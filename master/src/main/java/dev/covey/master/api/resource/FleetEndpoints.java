@@ -1,24 +1,29 @@
 package dev.covey.master.api.resource;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.MergePatch;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.ClusterView;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.fleet.ChangeCluster;
 import dev.covey.master.command.fleet.UnlinkCluster;
+import dev.covey.master.command.instances.ElasticForm;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,14 +61,14 @@ public final class FleetEndpoints {
                                 "Creates an elastic cluster (image), links an existing cluster"
                                         + " (link), or creates a cluster on a server over SSH"
                                         + " (server).",
-                                "NewCluster",
+                                Doc.Payload.of(CreateClusterRequest.class),
                                 202,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         this::add),
                 Endpoint.live(
                         ONE,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns a cluster.", "Cluster"),
+                        Doc.reads(TAG, "Returns a cluster.", ClusterView.class),
                         this::get),
                 Endpoint.writes(
                         Method.PATCH,
@@ -74,8 +79,8 @@ public final class FleetEndpoints {
                                 "Updates an elastic cluster, or the name and labels of a linked"
                                     + " one. Returns 202 and an operation if the change starts a"
                                     + " rollout.",
-                                "ClusterInput",
-                                "Cluster"),
+                                UpdateClusterRequest.class,
+                                ClusterView.class),
                         this::change),
                 Endpoint.asks(
                         ONE + ":simulate",
@@ -84,9 +89,9 @@ public final class FleetEndpoints {
                                 TAG,
                                 "Simulates autoscaling of an elastic cluster under a given load,"
                                         + " optionally with different settings.",
-                                "NewSimulation",
+                                Doc.Payload.of(ElasticClusters.SimulateScalingRequest.class),
                                 200,
-                                "Simulation"),
+                                Doc.Payload.of(ElasticClusters.SimulationView.class)),
                         this::simulate),
                 Endpoint.writes(
                         Method.DELETE,
@@ -105,8 +110,8 @@ public final class FleetEndpoints {
         if (body.has("image")) {
             return elastic.create(call);
         }
-        Fields fields = new Fields(body);
-        return body.has("server") ? connecting.found(call, fields) : linking.link(call, fields);
+
+        return body.has("server") ? connecting.found(call) : linking.link(call);
     }
 
     private Response get(Call call) {
@@ -123,17 +128,16 @@ public final class FleetEndpoints {
         if (isElastic(call)) {
             return elastic.change(call, id(call));
         }
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateLinkedClusterRequest.class);
         ChangeCluster change =
                 new ChangeCluster(
                         id(call),
                         call.ifMatch(),
-                        fields.optionalText("name"),
+                        body.name(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        new Labels(fields.changes("labels")));
-        fields.end();
+                        new Labels(body.labels()));
         return desk.change(call, change);
     }
 
@@ -187,4 +191,22 @@ public final class FleetEndpoints {
         }
         return call.variable("id");
     }
+
+    /** The request to update the linked cluster. */
+    record UpdateLinkedClusterRequest(
+            Optional<String> name, Map<String, Optional<String>> labels) {}
+
+    /** Documents the three ways to add a cluster: with an image, a server or a link. */
+    @MergePatch
+    record CreateClusterRequest(
+            @JsonUnwrapped ElasticClusters.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticForm settings,
+            @JsonUnwrapped Connecting.ConnectClusterRequest connect,
+            @JsonUnwrapped Linking.LinkClusterRequest linked) {}
+
+    /** Documents the fields that can change on any kind of cluster. */
+    record UpdateClusterRequest(
+            @JsonUnwrapped ElasticClusters.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticForm settings,
+            @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

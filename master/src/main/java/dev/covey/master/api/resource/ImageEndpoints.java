@@ -7,12 +7,13 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.http.Target;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.ImageView;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.instances.CompleteImage;
 import dev.covey.master.command.instances.CreatePart;
 import dev.covey.master.command.instances.DeleteUnused;
@@ -23,8 +24,6 @@ import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import dev.covey.runtime.blob.Blobs;
 import dev.covey.runtime.ids.Ids;
 import java.io.IOException;
@@ -74,7 +73,7 @@ public final class ImageEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists images, by name.", "ImageList"),
+                        Doc.lists(TAG, "Lists images, by name.", ImageView.class),
                         call -> lists.of(call, Kind.IMAGE)),
                 Endpoint.writes(
                         Method.POST,
@@ -83,8 +82,8 @@ public final class ImageEndpoints {
                         Doc.makes(
                                 TAG,
                                 "Creates an image. Upload its content separately.",
-                                "NewImage",
-                                "Image"),
+                                CreateImageRequest.class,
+                                ImageView.class),
                         this::create),
                 Endpoint.writes(
                         Method.POST,
@@ -93,25 +92,26 @@ public final class ImageEndpoints {
                         new Doc(
                                 TAG,
                                 "Pulls an image from a registry, using a worker.",
-                                "ImagePull",
+                                Doc.Payload.of(PullImageRequest.class),
                                 202,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         this::pull),
                 Endpoint.reads(
                         ONE,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns an image.", "Image"),
+                        Doc.reads(TAG, "Returns an image.", ImageView.class),
                         this::get),
                 Endpoint.writes(
                         Method.PUT,
                         ONE + "/content",
                         Access.ADMIN,
-                        Doc.takes(
+                        new Doc(
                                 TAG,
                                 "Uploads up to 256 KiB of content at byte ?offset. An empty body"
                                         + " returns the upload's progress.",
-                                BYTES,
-                                "ImageProgress"),
+                                Doc.Payload.of(BYTES),
+                                200,
+                                Doc.Payload.of(ImageProgressView.class)),
                         this::take),
                 Endpoint.writes(
                         Method.DELETE,
@@ -143,29 +143,22 @@ public final class ImageEndpoints {
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name");
-        ImageSpec image =
-                new ImageSpec(
-                        fields.text("digest"),
-                        fields.number("bytes").orElse(0L),
-                        Words.parse("layout", fields.text("layout"), ImageSpec.Layout.class),
-                        false);
-        fields.end();
+        var body = call.body(CreateImageRequest.class);
+        String name = body.name();
+        ImageSpec image = new ImageSpec(body.digest(), body.bytes(), body.layout(), false);
         return desk.make(call, new CreatePart(name, image));
     }
 
     private Response pull(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(PullImageRequest.class);
         StartPull start =
                 new StartPull(
                         ids.id(),
-                        fields.text("name"),
-                        fields.text("reference"),
-                        fields.optionalText("user").orElse(""),
-                        fields.optionalText("node").orElse(""));
-        Optional<String> password = fields.optionalText("password");
-        fields.end();
+                        body.name(),
+                        body.reference(),
+                        body.user().orElse(""),
+                        body.node().orElse(""));
+        Optional<String> password = body.password();
         if (start.user().isEmpty() != password.isEmpty()) {
             throw Refusals.malformed(
                     "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
@@ -182,7 +175,7 @@ public final class ImageEndpoints {
         if (arrived == spec.bytes() && !spec.whole()) {
             var _ = desk.done(call, new CompleteImage(image.id()));
         }
-        return Response.json(Json.object().put("arrived", arrived));
+        return Response.json(new ImageProgressView(arrived));
     }
 
     private long append(ImageSpec image, long offset, byte[] content) {
@@ -231,4 +224,31 @@ public final class ImageEndpoints {
         }
         return Long.parseLong(text);
     }
+
+    /**
+     * The request to pull the image.
+     *
+     * @param reference As docker pull takes it, such as docker.io/library/nginx:stable.
+     * @param user Registry user name; empty for anonymous access.
+     * @param node The worker that gets it, by name or id; empty for any.
+     * @param password That user's password or token. Kept in memory until it is used.
+     */
+    record PullImageRequest(
+            String name,
+            String reference,
+            Optional<String> user,
+            Optional<String> node,
+            Optional<String> password) {
+
+        @Override
+        public String toString() {
+            return "PullImageRequest[redacted]";
+        }
+    }
+
+    /** The request to create one image. */
+    record CreateImageRequest(String name, String digest, long bytes, ImageSpec.Layout layout) {}
+
+    /** The number of bytes uploaded so far. */
+    record ImageProgressView(long arrived) {}
 }

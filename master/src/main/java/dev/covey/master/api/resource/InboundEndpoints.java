@@ -2,15 +2,18 @@ package dev.covey.master.api.resource;
 
 import static dev.covey.master.api.door.Endpoint.SELF;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.InboundView;
 import dev.covey.master.command.Expect;
+import dev.covey.master.command.Labels;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.vpn.ChangeInbound;
 import dev.covey.master.command.vpn.CreateInbound;
@@ -21,6 +24,7 @@ import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.Ids;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Inbounds: entry points into the VPN. */
@@ -51,24 +55,32 @@ public final class InboundEndpoints {
                 Endpoint.live(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists inbounds, by name.", "InboundList"),
+                        Doc.lists(TAG, "Lists inbounds, by name.", InboundView.class),
                         call -> lists.of(call, Kind.INBOUND)),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Creates an inbound on a worker.", "NewInbound", "Inbound"),
+                        Doc.makes(
+                                TAG,
+                                "Creates an inbound on a worker.",
+                                CreateInboundRequest.class,
+                                InboundView.class),
                         this::create),
                 Endpoint.live(
                         ONE,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns an inbound.", "Inbound"),
+                        Doc.reads(TAG, "Returns an inbound.", InboundView.class),
                         this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Updates an inbound.", "InboundInput", "Inbound"),
+                        Doc.takes(
+                                TAG,
+                                "Updates an inbound.",
+                                UpdateInboundRequest.class,
+                                InboundView.class),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -84,19 +96,15 @@ public final class InboundEndpoints {
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String node = fields.text("node");
-        InboundInput input = VpnInput.inbound(fields);
-        fields.end();
+        var body = call.body(CreateInboundRequest.class);
+        InboundInput input = body.settings().input();
         checkSite(call, input.masquerade());
         return desk.make(
-                call, new CreateInbound(node, input, RealityKeys.make(ids::secret), seals));
+                call, new CreateInbound(body.node(), input, RealityKeys.make(ids::secret), seals));
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
-        InboundInput input = VpnInput.inbound(fields);
-        fields.end();
+        InboundInput input = call.body(UpdateInboundRequest.class).input();
         checkSite(call, input.masquerade());
         return desk.change(
                 call, new ChangeInbound(call.variable("inbound"), call.ifMatch(), input));
@@ -137,4 +145,33 @@ public final class InboundEndpoints {
                                     + " Choose another site, or use force.");
         }
     }
+
+    /**
+     * The settings of an inbound; omitted ones are unchanged.
+     *
+     * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can
+     *     reach.
+     */
+    record UpdateInboundRequest(
+            Optional<String> name,
+            @IntRange(min = 1, max = 65535) Optional<Integer> port,
+            Optional<String> masquerade,
+            Optional<String> route,
+            Optional<Boolean> blockTorrents,
+            Optional<List<String>> allowedNetworks,
+            Map<String, Optional<String>> labels) {
+        InboundInput input() {
+            return new InboundInput(
+                    name,
+                    port,
+                    masquerade,
+                    route,
+                    blockTorrents,
+                    allowedNetworks,
+                    new Labels(labels));
+        }
+    }
+
+    /** The request to create an inbound. It needs a name and a masquerade site. */
+    record CreateInboundRequest(String node, @JsonUnwrapped UpdateInboundRequest settings) {}
 }

@@ -7,12 +7,13 @@ import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.door.Reach;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.HttpRoute;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.http.Sse;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.instances.EnterInstance;
 import dev.covey.master.command.instances.OnWorker;
 import dev.covey.master.command.instances.StartSnapshot;
@@ -86,13 +87,23 @@ public final class InstanceConsole {
                         Method.POST,
                         COMMANDS,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Runs a command in an instance.", "NewCommand", Sse.TYPE),
+                        new Doc(
+                                TAG,
+                                "Runs a command in an instance.",
+                                Doc.Payload.of(RunCommandRequest.class),
+                                200,
+                                Doc.Payload.of(Sse.TYPE)),
                         this::run),
                 Endpoint.writes(
                         Method.POST,
                         COMMANDS + "/{command}",
                         Access.ADMIN,
-                        new Doc(TAG, "Sends input to a running command.", "CommandInput", 204, ""),
+                        new Doc(
+                                TAG,
+                                "Sends input to a running command.",
+                                Doc.Payload.of(TerminalInputRequest.class),
+                                204,
+                                Doc.Payload.NONE),
                         this::type),
                 Endpoint.writes(
                         Method.POST,
@@ -107,9 +118,9 @@ public final class InstanceConsole {
                         new Doc(
                                 TAG,
                                 "Creates an image from an instance's disk.",
-                                "NewSnapshot",
+                                Doc.Payload.of(CreateSnapshotRequest.class),
                                 202,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         this::snapshot));
     }
 
@@ -194,11 +205,10 @@ public final class InstanceConsole {
     }
 
     private Response run(Call call) {
-        Fields fields = new Fields(call.request().json());
-        List<String> command = fields.texts("command").orElse(List.of());
-        int columns = (int) fields.number("columns", 1, LARGEST_TERMINAL).orElse(0);
-        int rows = (int) fields.number("rows", 1, LARGEST_TERMINAL).orElse(0);
-        fields.end();
+        var body = call.body(RunCommandRequest.class);
+        List<String> command = body.command();
+        int columns = body.columns().orElse(0);
+        int rows = body.rows().orElse(0);
         Check.that(!command.isEmpty(), "command", "a program and its arguments", "");
         Check.most("command", command.size(), MOST_WORDS);
         command.forEach(
@@ -237,12 +247,11 @@ public final class InstanceConsole {
                         .filter(one -> one.actor().equals(call.caller().actor().name()))
                         .map(Running::begun)
                         .orElseThrow(Refusals::noSuchPath);
-        Fields fields = new Fields(call.request().json());
-        Optional<String> input = fields.optionalText("input");
-        boolean end = fields.flag("end").orElse(false);
-        int columns = (int) fields.number("columns", 1, LARGEST_TERMINAL).orElse(0);
-        int rows = (int) fields.number("rows", 1, LARGEST_TERMINAL).orElse(0);
-        fields.end();
+        var body = call.body(TerminalInputRequest.class);
+        Optional<String> input = body.input();
+        boolean end = body.end().orElse(false);
+        int columns = body.columns().orElse(0);
+        int rows = body.rows().orElse(0);
         if (columns > 0 && rows > 0) {
             tell(begun, Told.newBuilder().setSize(size(columns, rows)));
         }
@@ -271,10 +280,8 @@ public final class InstanceConsole {
     }
 
     private Response snapshot(Call call) {
-        Fields fields = new Fields(call.request().json());
-        StartSnapshot start =
-                new StartSnapshot(ids.id(), call.variable("instance"), fields.text("name"));
-        fields.end();
+        var body = call.body(CreateSnapshotRequest.class);
+        StartSnapshot start = new StartSnapshot(ids.id(), call.variable("instance"), body.name());
         return desk.accept(call, start);
     }
 
@@ -282,4 +289,24 @@ public final class InstanceConsole {
         ask(call, Errand.newBuilder().setRestart(Restart.getDefaultInstance())).close();
         return Response.empty();
     }
+
+    /** The request to run the command. */
+    record RunCommandRequest(
+            List<String> command,
+            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
+            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {}
+
+    /**
+     * The terminal input in a request.
+     *
+     * @param input base64
+     */
+    record TerminalInputRequest(
+            Optional<String> input,
+            Optional<Boolean> end,
+            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
+            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {}
+
+    /** The request to create one snapshot. */
+    record CreateSnapshotRequest(String name) {}
 }

@@ -2,14 +2,17 @@ package dev.covey.master.api.resource;
 
 import static dev.covey.master.api.door.Endpoint.SELF;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.InstanceView;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.instances.ChangeInstance;
@@ -23,12 +26,10 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import dev.covey.runtime.store.View;
 import java.util.List;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.Optional;
 
 /** Instances that stand alone. */
 public final class InstanceEndpoints {
@@ -54,26 +55,30 @@ public final class InstanceEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists instances, by name.", "InstanceList"),
+                        Doc.lists(TAG, "Lists instances, by name.", InstanceView.class),
                         call -> lists.of(call, Kind.INSTANCE)),
                 Endpoint.reads(
                         SELF + "/instance-failures",
                         Access.VIEWER,
-                        Doc.reads(
+                        Doc.lists(
                                 TAG,
                                 "Lists instances that failed within a day, newest first.",
-                                "InstanceFailureList"),
+                                InstanceFailure.class),
                         this::failures),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Creates an instance.", "NewInstance", "Instance"),
+                        Doc.makes(
+                                TAG,
+                                "Creates an instance.",
+                                CreateInstanceRequest.class,
+                                InstanceView.class),
                         this::create),
                 Endpoint.reads(
                         ONE,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns an instance.", "Instance"),
+                        Doc.reads(TAG, "Returns an instance.", InstanceView.class),
                         this::get),
                 Endpoint.writes(
                         Method.PATCH,
@@ -82,8 +87,8 @@ public final class InstanceEndpoints {
                         Doc.takes(
                                 TAG,
                                 "Starts, stops or renames an instance.",
-                                "InstanceInput",
-                                "Instance"),
+                                UpdateInstanceRequest.class,
+                                InstanceView.class),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -99,10 +104,7 @@ public final class InstanceEndpoints {
 
     private Response failures(Call call) {
         View view = desk.reading(call).resources().view();
-        ObjectNode list = Json.object().put("revision", view.revision());
-        ArrayNode items = list.putArray("items");
-        InstanceFailure.list(view).forEach(failure -> items.add(Json.tree(failure)));
-        return Response.json(200, list);
+        return Response.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
     }
 
     private Response get(Call call) {
@@ -112,63 +114,96 @@ public final class InstanceEndpoints {
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(CreateInstanceRequest.class);
         CreateInstance create =
                 new CreateInstance(
-                        fields.text("name"),
-                        fields.text("image"),
-                        fields.text("flavor"),
-                        fields.flag("running").orElse(true),
-                        fields.texts("command").orElse(List.of()),
-                        fields.changes("environment"),
-                        fields.list("ports").orElse(List.of()).stream()
+                        body.name(),
+                        body.image(),
+                        body.flavor(),
+                        body.running().orElse(true),
+                        body.command().orElse(List.of()),
+                        body.environment(),
+                        body.ports().orElse(List.of()).stream()
                                 .map(InstanceEndpoints::port)
                                 .toList(),
                         new InstanceSpec.Wish(
-                                fields.optionalText("node").orElse(""),
-                                fields.optionalText("zone").orElse(""),
-                                fields.optionalText("apart").orElse(""),
-                                fields.optionalText("together").orElse(""),
-                                fields.optionalText("prefer").orElse("")),
-                        fields.optionalText("class")
-                                .map(word -> Words.parse("class", word, InstanceClass.class))
-                                .orElse(InstanceClass.KEEP),
+                                body.node().orElse(""),
+                                body.zone().orElse(""),
+                                body.apart().orElse(""),
+                                body.together().orElse(""),
+                                body.prefer().orElse("")),
+                        body.instanceClass().orElse(InstanceClass.KEEP),
                         new Given(
-                                fields.optionalText("backendNetwork").orElse(""),
-                                fields.optionalText("keypair").orElse(""),
-                                privileges(fields)),
-                        fields.optionalText("userData").orElse(""),
+                                body.backendNetwork().orElse(""),
+                                body.keypair().orElse(""),
+                                privileges(body)),
+                        body.userData().orElse(""),
                         seals);
-        fields.end();
         return desk.make(call, create);
     }
 
-    private static ContainerPrivileges privileges(Fields fields) {
+    private static ContainerPrivileges privileges(CreateInstanceRequest body) {
         return new ContainerPrivileges(
-                fields.texts("capabilities").orElse(List.of()),
-                fields.number("maxProcesses", 1, ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
-                        .orElse(ContainerPrivileges.DEFAULT.maxProcesses()));
+                body.capabilities().orElse(List.of()),
+                body.maxProcesses().orElse(ContainerPrivileges.DEFAULT.maxProcesses()));
     }
 
-    private static PublishedPort port(Fields fields) {
-        PublishedPort port =
-                new PublishedPort(
-                        fields.number("outside", 1, 65535).orElse(0),
-                        fields.number("inside", 1, 65535).orElse(0));
-        fields.end();
+    private static PublishedPort port(PortMappingRequest body) {
+        PublishedPort port = new PublishedPort(body.outside(), body.inside());
         return port;
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateInstanceRequest.class);
         ChangeInstance change =
                 new ChangeInstance(
                         call.variable("instance"),
                         call.ifMatch(),
-                        fields.optionalText("name"),
-                        fields.flag("running"),
-                        new Labels(fields.changes("labels")));
-        fields.end();
+                        body.name(),
+                        body.running(),
+                        new Labels(body.labels()));
         return desk.change(call, change);
     }
+
+    /** The port mapping in a request. */
+    record PortMappingRequest(
+            @IntRange(min = 1, max = 65535) int outside,
+            @IntRange(min = 1, max = 65535) int inside) {}
+
+    /** The request to update the instance. */
+    record UpdateInstanceRequest(
+            Optional<String> name,
+            Optional<Boolean> running,
+            Map<String, Optional<String>> labels) {}
+
+    /**
+     * The request to create one instance.
+     *
+     * @param apart Anti-affinity group: its instances run on different workers.
+     * @param together Affinity group: its instances share a worker.
+     * @param prefer The preferred worker.
+     * @param backendNetwork The network that it is in; empty for none.
+     * @param keypair Keypair that can log in; empty for none.
+     * @param userData A script that runs first if it begins with #!, else for cloud-init.
+     */
+    record CreateInstanceRequest(
+            String name,
+            String image,
+            String flavor,
+            Optional<Boolean> running,
+            Optional<List<String>> command,
+            Map<String, Optional<String>> environment,
+            Optional<List<PortMappingRequest>> ports,
+            Optional<String> node,
+            Optional<String> zone,
+            Optional<String> apart,
+            Optional<String> together,
+            Optional<String> prefer,
+            @JsonProperty("class") Optional<InstanceClass> instanceClass,
+            Optional<String> backendNetwork,
+            Optional<String> keypair,
+            Optional<String> userData,
+            Optional<List<String>> capabilities,
+            @IntRange(min = 1, max = ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
+                    Optional<Integer> maxProcesses) {}
 }

@@ -2,6 +2,7 @@ package dev.covey.master.api.resource;
 
 import dev.covey.master.api.dialback.Aim;
 import dev.covey.master.api.dialback.DialBack;
+import dev.covey.master.api.dialback.Reached;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
@@ -14,24 +15,23 @@ import dev.covey.master.command.Moment;
 import dev.covey.master.command.fleet.JoinNode;
 import dev.covey.master.command.fleet.Joiner;
 import dev.covey.master.command.fleet.Versions;
+import dev.covey.model.Link;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.Ports;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code POST /v1/join}: lets a machine in that has a join string, or says what keeps it out. */
 public final class JoinEndpoint {
@@ -65,8 +65,8 @@ public final class JoinEndpoint {
                         Doc.takes(
                                 TAG,
                                 "Joins a machine to the cluster with a join string.",
-                                "Join",
-                                "Joined"),
+                                JoinWish.JoinClusterRequest.class,
+                                Enrolment.JoinedView.class),
                         this::join),
                 Endpoint.writes(
                         Method.POST,
@@ -75,8 +75,8 @@ public final class JoinEndpoint {
                         Doc.takes(
                                 TAG,
                                 "Reports what would prevent a join, without joining.",
-                                "Join",
-                                "JoinCheck"),
+                                JoinWish.JoinClusterRequest.class,
+                                JoinCheckView.class),
                         this::check),
                 Endpoint.asks(
                         "/v1/join:dial",
@@ -85,8 +85,8 @@ public final class JoinEndpoint {
                                 TAG,
                                 "Checks that this master can reach the ports of a joining master or"
                                         + " witness.",
-                                "Join",
-                                "JoinDialled"),
+                                JoinWish.JoinClusterRequest.class,
+                                JoinDialledView.class),
                         this::dial));
     }
 
@@ -96,7 +96,7 @@ public final class JoinEndpoint {
 
     private Response check(Call call) {
         JoinWish wish = wish(call);
-        ObjectNode answer = desk.ask(call, wish.actor(), moment -> rehearsal(wish, moment));
+        var answer = desk.ask(call, wish.actor(), moment -> rehearsal(wish, moment));
         return Response.json(answer);
     }
 
@@ -126,7 +126,7 @@ public final class JoinEndpoint {
             throw Expect.conflict(
                     "already_done", "This request id was already used to join another machine.");
         }
-        ObjectNode answer = enrolment.papers(resources, node, wish.signing());
+        var answer = enrolment.papers(resources, node, wish.signing());
         return Desk.written(Response.json(answer), call, done);
     }
 
@@ -153,38 +153,37 @@ public final class JoinEndpoint {
                         });
         Joiner joiner = wish.join().joiner();
         List<Aim> aims = Aim.at(joiner.roles(), joiner.links(), joiner.ports());
-        ObjectNode answer = Json.object();
-        ArrayNode results = answer.putArray("results");
-        dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)
-                .forEach(
-                        found ->
-                                results.addObject()
-                                        .put("link", found.aim().link().number())
-                                        .put("address", found.aim().link().address())
-                                        .put("use", found.aim().use())
-                                        .put("port", found.aim().port())
-                                        .put("reached", Words.of(found.reached())));
-        return Response.json(answer);
+        List<DialResult> results = new ArrayList<>();
+        for (var found :
+                dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)) {
+            Aim target = found.aim();
+            results.add(
+                    new DialResult(
+                            target.link().number(),
+                            target.link().address(),
+                            target.use(),
+                            target.port(),
+                            found.reached()));
+        }
+        return Response.json(new JoinDialledView(results));
     }
 
     /** Every fault, and, for who may know, where the masters are, so that all can be dialled. */
-    private ObjectNode rehearsal(JoinWish wish, Moment moment) {
+    private JoinCheckView rehearsal(JoinWish wish, Moment moment) {
         List<Problem> faults = wish.join().faults(moment);
         boolean stranger = faults.stream().anyMatch(JoinEndpoint::ofStranger);
         clockFault(wish).ifPresent(faults::add);
-        ObjectNode answer = Json.object();
-        ArrayNode list = answer.putArray("faults");
-        ArrayNode masters = answer.putArray("masters");
-        answer.put("approval", false);
+        List<MemberAddress> masters = new ArrayList<>();
         if (!stranger) {
             Versions.fault(wish.version(), moment.resources()).ifPresent(faults::add);
             moment.resources().list(Type.NODE).stream()
                     .filter(node -> isDialled(node.spec(), wish))
-                    .forEach(node -> master(masters.addObject(), node));
-            answer.put("approval", awaits(wish, moment));
+                    .forEach(node -> masters.add(master(node)));
         }
-        faults.forEach(f -> list.addObject().put("code", f.code()).put("detail", f.message()));
-        return answer;
+        return new JoinCheckView(
+                faults.stream().map(each -> new Fault(each.code(), each.message())).toList(),
+                masters,
+                !stranger && awaits(wish, moment));
     }
 
     /** Masters by everybody, witnesses by who is to vote. */
@@ -197,15 +196,15 @@ public final class JoinEndpoint {
         return wish.join().waiting(moment).required();
     }
 
-    private static void master(ObjectNode shape, Resource<NodeSpec, NodeStatus> node) {
+    private static MemberAddress master(Resource<NodeSpec, NodeStatus> node) {
         NodeSpec spec = node.spec();
-        shape.put("name", node.name())
-                .put("witness", spec.witness())
-                .put("address", spec.address())
-                .put("lost", node.status().filter(JoinEndpoint::lost).isPresent())
-                .set("ports", Json.tree(spec.ports()));
-        ArrayNode links = shape.putArray("links");
-        spec.links().forEach(link -> links.add(Json.tree(link)));
+        return new MemberAddress(
+                node.name(),
+                spec.witness(),
+                spec.address(),
+                node.status().filter(JoinEndpoint::lost).isPresent(),
+                spec.ports(),
+                spec.links());
     }
 
     private static boolean lost(NodeStatus status) {
@@ -229,4 +228,25 @@ public final class JoinEndpoint {
                                         + " it is %d s off. Set it and join again."
                                                 .formatted(offset.toSeconds())));
     }
+
+    /** The result of a dry run of a join. */
+    record JoinCheckView(List<Fault> faults, List<MemberAddress> masters, boolean approval) {}
+
+    /** A reason why the join would fail. */
+    record Fault(String code, String detail) {}
+
+    /** A member that the joining machine must reach. */
+    record MemberAddress(
+            String name,
+            boolean witness,
+            String address,
+            boolean lost,
+            Ports ports,
+            List<Link> links) {}
+
+    /** The results of connecting back to a joining machine. */
+    record JoinDialledView(List<DialResult> results) {}
+
+    /** The result for one port. */
+    record DialResult(int link, String address, String use, int port, Reached reached) {}
 }

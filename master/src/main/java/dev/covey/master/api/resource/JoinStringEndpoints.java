@@ -2,14 +2,15 @@ package dev.covey.master.api.resource;
 
 import static dev.covey.master.api.door.Endpoint.SELF;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.JoinStringView;
 import dev.covey.master.command.Done;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.access.CreateJoinString;
@@ -21,7 +22,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /** Join strings: permissions to join. */
 public final class JoinStringEndpoints {
@@ -47,7 +48,8 @@ public final class JoinStringEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists join strings, without secrets.", "JoinStringList"),
+                        Doc.lists(
+                                TAG, "Lists join strings, without secrets.", JoinStringView.class),
                         call -> lists.of(call, Kind.JOIN_STRING)),
                 Endpoint.writes(
                         Method.POST,
@@ -56,8 +58,8 @@ public final class JoinStringEndpoints {
                         Doc.makes(
                                 TAG,
                                 "Creates a join string. It is shown only once.",
-                                "NewJoinString",
-                                "JoinStringWithSecret"),
+                                CreateJoinStringRequest.class,
+                                JoinStringWithSecretView.class),
                         this::create),
                 Endpoint.writes(
                         Method.DELETE,
@@ -76,31 +78,24 @@ public final class JoinStringEndpoints {
                 Method.POST,
                 ALL + "/{joinString}" + verb,
                 Access.ADMIN,
-                Doc.takes(TAG, summary, "JoinDecision", "JoinString"),
+                Doc.takes(TAG, summary, DecideJoinRequest.class, JoinStringView.class),
                 call -> {
-                    Fields fields = new Fields(call.request().json());
-                    String request = fields.text("request");
-                    fields.end();
+                    var body = call.body(DecideJoinRequest.class);
+                    String request = body.request();
                     return desk.change(
                             call, new DecideJoin(call.variable("joinString"), request, approved));
                 });
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(CreateJoinStringRequest.class);
         CreateJoinString create =
                 new CreateJoinString(
-                        Servers.roles(fields.optionalText("role")),
-                        Duration.ofSeconds(
-                                fields.number("ttlSeconds", 60, 30 * 24 * 3600)
-                                        .map(Integer::longValue)
-                                        .orElse(HOUR)),
-                        fields.number("uses", 1, 1000).orElse(1),
-                        fields.optionalText("cidr").orElse(""),
-                        fields.flag("approval").orElse(false)
-                                ? Admission.APPROVED
-                                : Admission.AT_ONCE);
-        fields.end();
+                        Servers.roles(body.role()),
+                        Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
+                        body.uses().orElse(1),
+                        body.cidr().orElse(""),
+                        body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
         Done done = desk.done(call, create);
         if (done.secret().isEmpty()) {
             throw Expect.conflict(
@@ -111,9 +106,32 @@ public final class JoinStringEndpoints {
         Resources resources = desk.reader().local();
         var string = resources.need(Type.JOIN_STRING, done.key().id());
         String text = invitations.text(resources, string.id(), string.spec(), done.secret().get());
-        ObjectNode shape = new Shapes(resources, desk.live()).of(string);
-        shape.put("joinString", text);
-        shape.put("command", invitations.command(resources, text));
-        return Desk.written(Response.json(201, shape), call, done);
+        var view =
+                new JoinStringWithSecretView(
+                        JoinStringView.of(string, string.spec()),
+                        text,
+                        invitations.command(resources, text));
+        return Desk.written(Response.json(201, view), call, done);
+    }
+
+    /** The request to create one join string. */
+    record CreateJoinStringRequest(
+            Optional<String> role,
+            @IntRange(min = 60, max = 30 * 24 * 3600) Optional<Integer> ttlSeconds,
+            @IntRange(min = 1, max = 1000) Optional<Integer> uses,
+            Optional<String> cidr,
+            Optional<Boolean> approval) {}
+
+    /** The request to decide the join. */
+    record DecideJoinRequest(String request) {}
+
+    /** A new join string with its secret and install command. */
+    record JoinStringWithSecretView(
+            @JsonUnwrapped JoinStringView stored, String joinString, String command) {
+
+        @Override
+        public String toString() {
+            return "JoinStringWithSecretView[redacted]";
+        }
     }
 }

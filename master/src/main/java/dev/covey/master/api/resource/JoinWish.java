@@ -2,7 +2,6 @@ package dev.covey.master.api.resource;
 
 import dev.covey.master.api.auth.Forwarded;
 import dev.covey.master.api.door.Call;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.command.Actor;
 import dev.covey.master.command.fleet.AskToJoin;
 import dev.covey.master.command.fleet.JoinNode;
@@ -40,16 +39,14 @@ record JoinWish(
 
     /** Reads a request. */
     static JoinWish of(Call call, Resources resources, Ids ids) {
-        Fields fields = new Fields(call.request().json());
-        String secretId = fields.text("secretId");
-        JoinSecret secret = JoinSecret.parse(fields.text("secret"));
-        SigningRequest signing = SigningRequest.read(base64(fields.text("signingRequest")));
-        Joiner joiner = joiner(fields, signing, ids);
-        long clockMillis =
-                fields.number("clockMillis").orElseThrow(() -> invalid("clockMillis", "a number"));
-        String version = fields.optionalText("version").orElse("");
-        Optional<DialProof> proof = fields.optionalText("nonce").map(DialProof::parse);
-        fields.end();
+        var body = call.body(JoinClusterRequest.class);
+        String secretId = body.secretId();
+        JoinSecret secret = JoinSecret.parse(body.secret());
+        SigningRequest signing = SigningRequest.read(base64(body.signingRequest()));
+        Joiner joiner = joiner(body, signing, ids);
+        long clockMillis = body.clockMillis();
+        String version = body.version().orElse("");
+        Optional<DialProof> proof = body.nonce().map(DialProof::parse);
         Check.id("secretId", secretId);
         Check.text("version", version, 0, 64);
         JoinAttempt attempt =
@@ -69,39 +66,25 @@ record JoinWish(
         return new AskToJoin(join.secretId(), join.attempt(), join.joiner());
     }
 
-    private static Joiner joiner(Fields fields, SigningRequest signing, Ids ids) {
-        List<String> roles =
-                fields.texts("roles").orElseThrow(() -> invalid("roles", "a list of roles"));
-        Fields ports = fields.fields("ports").orElseThrow(() -> invalid("ports", "four ports"));
+    private static Joiner joiner(JoinClusterRequest body, SigningRequest signing, Ids ids) {
+        List<String> roles = body.roles();
+
         Joiner joiner =
                 new Joiner(
                         ids.id(),
-                        fields.optionalText("name").orElse(""),
+                        body.name().orElse(""),
                         Servers.roles(Optional.of(String.join(",", roles))),
-                        fields.optionalText("zone").orElse(""),
-                        Servers.links(fields.list("links").orElse(List.of())),
-                        fields.text("publicAddress"),
-                        ports(ports),
+                        body.zone().orElse(""),
+                        Servers.links(body.links()),
+                        body.publicAddress(),
+                        body.ports(),
                         Fingerprint.ofKey(signing.key()));
-        ports.end();
         if (!joiner.name().isEmpty()) {
             Check.name("name", joiner.name());
         }
         // What makes no sense as a node is refused before anything is looked up.
         var _ = joiner.spec();
         return joiner;
-    }
-
-    private static Ports ports(Fields fields) {
-        return new Ports(
-                need(fields, "https", 65535),
-                need(fields, "agents", 65535),
-                need(fields, "raft", 65535),
-                need(fields, "inbound", 65535));
-    }
-
-    private static int need(Fields fields, String name, int most) {
-        return fields.number(name, 0, most).orElseThrow(() -> invalid(name, "a number"));
     }
 
     private static byte[] base64(String text) {
@@ -116,4 +99,19 @@ record JoinWish(
     private static ProblemException invalid(String field, String expected) {
         return new ProblemException(new Problem.Invalid(field, expected, "missing"));
     }
+
+    /** The request to join the cluster. */
+    record JoinClusterRequest(
+            String secretId,
+            String secret,
+            String signingRequest,
+            long clockMillis,
+            Optional<String> version,
+            Optional<String> nonce,
+            List<String> roles,
+            Ports ports,
+            Optional<String> name,
+            Optional<String> zone,
+            List<Servers.NodeLinkRequest> links,
+            String publicAddress) {}
 }

@@ -1,7 +1,6 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.master.api.door.Call;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.fleet.LinkCluster;
@@ -19,6 +18,7 @@ import dev.covey.runtime.ids.Ids;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** {@code POST /v1/clusters} with {@code link}: asks the cluster first, and keeps what answers. */
 public final class Linking {
@@ -40,12 +40,11 @@ public final class Linking {
         this.ids = ids;
     }
 
-    Response link(Call call, Fields fields) {
-        String name = fields.optionalText("name").orElse("");
-        Fields link = fields.fields("link").orElseThrow(Linking::missing);
+    Response link(Call call) {
+        var body = call.body(LinkClusterRequest.class);
+        String name = body.name().orElse("");
+        var link = body.link().orElseThrow(Linking::missing);
         Contact contact = contact(link);
-        link.end();
-        fields.end();
         if (!name.isEmpty()) {
             Check.name("name", name);
         }
@@ -65,17 +64,17 @@ public final class Linking {
         return response;
     }
 
-    private static Contact contact(Fields link) {
-        List<String> addresses = new ArrayList<>(List.of(link.text("address")));
-        addresses.addAll(link.texts("otherAddresses").orElse(List.of()));
+    private static Contact contact(RemoteAccessRequest link) {
+        List<String> addresses = new ArrayList<>(List.of(link.address()));
+        addresses.addAll(link.otherAddresses().orElse(List.of()));
         Check.most("link.otherAddresses", addresses.size() - 1, MOST_ADDRESSES - 1);
-        String digest = link.text("caDigest").toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+        String digest = link.caDigest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
         Check.that(
                 digest.matches("[0-9a-f]{64}"),
                 "link.caDigest",
                 "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
                 digest);
-        String token = link.text("token");
+        String token = link.token();
         if (!Tokens.isApi(token)) {
             throw new ProblemException(
                     new Problem.Invalid(
@@ -95,4 +94,11 @@ public final class Linking {
         return new ProblemException(
                 new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
     }
+
+    /** The request to link the cluster. */
+    record LinkClusterRequest(Optional<String> name, Optional<RemoteAccessRequest> link) {}
+
+    /** The remote access in a request. */
+    record RemoteAccessRequest(
+            String address, Optional<List<String>> otherAddresses, String caDigest, String token) {}
 }

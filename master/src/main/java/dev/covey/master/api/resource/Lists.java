@@ -4,35 +4,33 @@ import dev.covey.master.api.auth.Authenticator;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Refusals;
+import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.api.live.Kinds;
-import dev.covey.master.api.live.Streams;
 import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.ViewContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Lists of a kind, and the streams that tell their changes. Safe from any thread. */
 public final class Lists {
 
     private final Desk desk;
-    private final Streams streams;
+    private final EventStreamSource streams;
     private final Authenticator authenticator;
 
     /** Lists from this desk, streams from these. */
-    public Lists(Desk desk, Streams streams, Authenticator authenticator) {
+    public Lists(Desk desk, EventStreamSource streams, Authenticator authenticator) {
         this.desk = desk;
         this.streams = streams;
         this.authenticator = authenticator;
@@ -45,16 +43,16 @@ public final class Lists {
         }
         Reading reading = desk.reading(call);
         Page page = Page.of(reading.resources().view(), kind, call.request().target());
-        Shapes shapes = new Shapes(reading, desk.live());
-        ObjectNode list = Json.object();
-        ArrayNode items = list.putArray("items");
+        ViewContext views = new ViewContext(reading, desk.live());
+        List<Record> items = new ArrayList<>();
         for (String id : ordered(kind, page.ids(), reading.resources())) {
             Kinds.one(reading.resources(), new Key(kind, id))
-                    .ifPresent(resource -> items.add(shapes.of(resource)));
+                    .ifPresent(resource -> items.add(views.of(resource)));
         }
-        page.next().ifPresent(next -> list.put("continue", next));
-        list.put("revision", reading.resources().view().revision());
-        return reading.mark(Response.json(list));
+        return reading.mark(
+                Response.json(
+                        new ResourceList<>(
+                                items, page.next(), reading.resources().view().revision())));
     }
 
     /** People look for their own cluster first. */
@@ -76,7 +74,8 @@ public final class Lists {
             return Response.of(200, Sse.TYPE, new byte[0]); // nobody would end the stream
         }
         return streams.open(
-                new Streams.Wish(kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
+                new EventStreamSource.Options(
+                        kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
     }
 
     private static OptionalLong after(Call call) {

@@ -8,6 +8,7 @@ import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.LoadBalancerView;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.List;
@@ -33,12 +34,12 @@ public final class LoadBalancerEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists load balancers.", "LoadBalancerList"),
+                        Doc.lists(TAG, "Lists load balancers.", LoadBalancerView.class),
                         call -> lists.of(call, Kind.LOAD_BALANCER)),
                 Endpoint.reads(
                         ALL + "/{balancer}",
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns a load balancer.", "LoadBalancer"),
+                        Doc.reads(TAG, "Returns a load balancer.", LoadBalancerView.class),
                         this::get));
     }
 

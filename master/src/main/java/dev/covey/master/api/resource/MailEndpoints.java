@@ -6,7 +6,7 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Seals;
@@ -14,14 +14,13 @@ import dev.covey.master.command.fleet.MailInput;
 import dev.covey.master.command.fleet.SetMail;
 import dev.covey.master.mail.Letter;
 import dev.covey.master.mail.Post;
+import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings.Security;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +55,8 @@ public final class MailEndpoints {
                                 TAG,
                                 "Configures email for confirmation codes and alarms. An omitted"
                                         + " password is kept if the server and user are unchanged.",
-                                "MailInput",
-                                "Cluster"),
+                                SetMailServerRequest.class,
+                                ClusterSpec.class),
                         call -> desk.change(call, set(call, Optional.of(input(call))))),
                 Endpoint.writes(
                         Method.DELETE,
@@ -69,11 +68,10 @@ public final class MailEndpoints {
                         Method.POST,
                         MAIL + ":test",
                         Access.ADMIN,
-                        Doc.takes(
+                        Doc.reads(
                                 TAG,
                                 "Sends a test email and returns the mail server's response.",
-                                "",
-                                "MailAnswer"),
+                                MailAnswerView.class),
                         this::test));
     }
 
@@ -82,23 +80,20 @@ public final class MailEndpoints {
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
-        return ClusterEndpoints.self(desk.reader().local());
+        return desk.reader().local().needOwnCluster();
     }
 
     private static MailInput input(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(SetMailServerRequest.class);
         MailInput input =
                 new MailInput(
-                        fields.text("server"),
-                        fields.number("port", 1, 65535),
-                        fields.optionalText("security")
-                                .map(word -> Words.parse("security", word, Security.class))
-                                .orElse(Security.STARTTLS),
-                        fields.optionalText("user").orElse(""),
-                        fields.optionalText("password"),
-                        fields.text("from"),
-                        fields.texts("to").orElse(List.of()));
-        fields.end();
+                        body.server(),
+                        body.port(),
+                        body.security().orElse(Security.STARTTLS),
+                        body.user().orElse(""),
+                        body.password(),
+                        body.from(),
+                        body.to());
         return input;
     }
 
@@ -114,10 +109,29 @@ public final class MailEndpoints {
                         Optional.empty());
         try {
             String answer = post.send(cluster, letter);
-            return Response.json(Json.object().put("answer", answer));
+            return Response.json(new MailAnswerView(answer));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Unknown(call.requestId()));
         }
     }
+
+    /** The request to set the mail server. */
+    record SetMailServerRequest(
+            String server,
+            @IntRange(min = 1, max = 65535) Optional<Integer> port,
+            Optional<Security> security,
+            Optional<String> user,
+            Optional<String> password,
+            String from,
+            List<String> to) {
+
+        @Override
+        public String toString() {
+            return "SetMailServerRequest[redacted]";
+        }
+    }
+
+    /** The mail server's reply to a test. */
+    record MailAnswerView(String answer) {}
 }

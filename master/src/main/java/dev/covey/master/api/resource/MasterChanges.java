@@ -6,10 +6,10 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.NodeView;
 import dev.covey.master.command.fleet.AddMaster;
 import dev.covey.master.command.fleet.RemoveMaster;
 import dev.covey.model.NodeSpec;
@@ -41,7 +41,11 @@ public final class MasterChanges {
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Promotes a node to master.", "NewMaster", "Node"),
+                        Doc.takes(
+                                TAG,
+                                "Promotes a node to master.",
+                                AddMasterRequest.class,
+                                NodeView.class),
                         this::add),
                 Endpoint.writes(
                         Method.DELETE,
@@ -52,9 +56,8 @@ public final class MasterChanges {
     }
 
     private Response add(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String node = fields.text("node");
-        fields.end();
+        var body = call.body(AddMasterRequest.class);
+        String node = body.node();
         return desk.change(call, new AddMaster(node, ""));
     }
 
@@ -71,4 +74,7 @@ public final class MasterChanges {
                 .check(node, call.request().target().flag("force"));
         return desk.finish(call, new RemoveMaster(node.id(), ""));
     }
+
+    /** The request to add the master. */
+    record AddMasterRequest(String node) {}
 }

@@ -6,6 +6,7 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.http.OmittedIfEmpty;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.Live;
@@ -16,16 +17,14 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.quorum.Member;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.Tolerance;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Masters: who manages the cluster, and how many of them it may lose. */
 public final class MasterEndpoints {
@@ -52,7 +51,7 @@ public final class MasterEndpoints {
                         Doc.reads(
                                 "masters",
                                 "Returns the masters and the state of their quorum.",
-                                "Masters"),
+                                MastersView.class),
                         this::list));
     }
 
@@ -63,59 +62,49 @@ public final class MasterEndpoints {
     }
 
     /** Shows the members and the quorum. Without quorum a master can only count its own vote. */
-    ObjectNode document(Reading reading, QuorumState quorum) {
+    MastersView document(Reading reading, QuorumState quorum) {
         Live live = desk.live();
         QuorumView view = quorum.view();
         long ownVote = view.member(view.self()).filter(Member::votes).stream().count();
-        ObjectNode answer = Json.object();
-        ArrayNode items = answer.putArray("items");
-        view.members().forEach(member -> item(items.addObject(), member, quorum, reading));
-        answer.put(
-                "epoch",
+        Tolerance tolerance = view.tolerance(node -> zone(node, reading));
+        Votes votes =
+                new Votes(
+                        tolerance.votes().size(),
+                        quorum.ok() ? tolerance.reached() : ownVote,
+                        tolerance.needed(),
+                        quorum.ok() ? tolerance.mayLose() : 0,
+                        quorum.ok(),
+                        tolerance.fatalZones());
+        return new MastersView(
+                view.members().stream().map(member -> item(member, quorum, reading)).toList(),
                 live.leadership()
                         .standing()
                         .epoch()
                         .filter(_ -> quorum.ok())
                         .map(Object::toString)
-                        .orElse(""));
-        answer.put("leader", quorum.leader().orElse(""));
-        answer.put("term", view.term());
-        answer.put("committed", view.committed());
-        reading.resources()
-                .ownCluster()
-                .ifPresent(
-                        cluster ->
-                                answer.put(
-                                        "electionTimeoutMillis",
-                                        cluster.spec().electionTimeout().toMillis()));
-        answer.put("changing", view.changing());
-        answer.put("at", time.instant().toString());
-        Tolerance tolerance = view.tolerance(node -> zone(node, reading));
-        answer.putObject("quorum")
-                .put("voters", tolerance.votes().size())
-                .put("reached", quorum.ok() ? tolerance.reached() : ownVote)
-                .put("needed", tolerance.needed())
-                .put("mayLose", quorum.ok() ? tolerance.mayLose() : 0)
-                .put("ok", quorum.ok())
-                .putPOJO("fatalZones", tolerance.fatalZones());
-        answer.put("revision", reading.resources().view().revision());
-        recovered(answer, reading);
-        return answer;
+                        .orElse(""),
+                quorum.leader().orElse(""),
+                view.term(),
+                view.committed(),
+                reading.resources()
+                        .ownCluster()
+                        .map(cluster -> cluster.spec().electionTimeout().toMillis()),
+                view.changing(),
+                time.instant(),
+                votes,
+                reading.resources().view().revision(),
+                Recovery.all(reading.resources().view()).reversed().stream()
+                        .findFirst()
+                        .map(MasterEndpoints::recovered));
     }
 
-    private static void recovered(ObjectNode answer, Reading reading) {
-        List<Recovery> all = Recovery.all(reading.resources().view());
-        if (all.isEmpty()) {
-            answer.putNull("recovered");
-            return;
-        }
-        Recovery last = all.getLast();
-        answer.putObject("recovered")
-                .put("epoch", last.incarnation())
-                .put("at", last.at().toString())
-                .put("by", last.by())
-                .put("on", last.name())
-                .putPOJO("without", last.lost().stream().map(Recovery.Lost::name).toList());
+    private static LastRecovery recovered(Recovery last) {
+        return new LastRecovery(
+                last.incarnation(),
+                last.at(),
+                last.by(),
+                last.name(),
+                last.lost().stream().map(Recovery.Lost::name).toList());
     }
 
     private static Optional<Resource<NodeSpec, NodeStatus>> node(String id, Reading reading) {
@@ -126,48 +115,100 @@ public final class MasterEndpoints {
         return node(node, reading).map(n -> n.spec().zone()).orElse("");
     }
 
-    private void item(ObjectNode item, Member member, QuorumState quorum, Reading reading) {
+    private MasterStatus item(Member member, QuorumState quorum, Reading reading) {
         String id = member.node();
-        item.put("node", id);
-        item.put("name", node(id, reading).map(Resource::name).orElse(""));
-        item.put("zone", zone(id, reading));
+
         boolean witness = node(id, reading).filter(n -> n.spec().witness()).isPresent();
         boolean observer = node(id, reading).filter(n -> n.spec().observer()).isPresent();
-        String state = witness ? witnessState(member, quorum) : state(member, quorum);
-        item.put("state", observer && state.equals("learner") ? "observer" : state);
-        item.put("voter", member.votes());
-        item.put("witness", witness);
-        item.put("observer", observer);
-        item.putPOJO(
-                "addresses", member.peer().addresses().stream().map(Object::toString).toList());
-        item.put("lagEntries", member.lag().orElse(0));
-        item.put("lastContactMillis", member.lastContact().map(Duration::toMillis).orElse(0L));
-        item.put(
-                "clockAheadMillis",
-                desk.live()
-                        .telemetry()
-                        .latest(id)
-                        .flatMap(NodeFigures::clockAheadMillis)
-                        .orElse(null));
+        MemberState state = witness ? witnessState(member, quorum) : state(member, quorum);
+        return new MasterStatus(
+                id,
+                node(id, reading).map(Resource::name).orElse(""),
+                zone(id, reading),
+                observer && state == MemberState.LEARNER ? MemberState.OBSERVER : state,
+                member.votes(),
+                witness,
+                observer,
+                member.peer().addresses().stream().map(Object::toString).toList(),
+                member.lag().orElse(0),
+                member.lastContact().map(Duration::toMillis).orElse(0L),
+                desk.live().telemetry().latest(id).flatMap(NodeFigures::clockAheadMillis));
     }
 
     /** It may lead for a moment, but is never active. */
-    private static String witnessState(Member member, QuorumState quorum) {
-        String state = state(member, quorum);
-        return state.equals("active") || state.equals("standby") ? "witness" : state;
+    private static MemberState witnessState(Member member, QuorumState quorum) {
+        MemberState state = state(member, quorum);
+        return state == MemberState.ACTIVE || state == MemberState.STANDBY
+                ? MemberState.WITNESS
+                : state;
     }
 
-    private static String state(Member member, QuorumState quorum) {
+    private static MemberState state(Member member, QuorumState quorum) {
         QuorumView view = quorum.view();
         if (!quorum.ok() && !member.node().equals(view.self())) {
-            return "unknown";
+            return MemberState.UNKNOWN;
         }
         if (quorum.ok() && member.leads()) {
-            return "active";
+            return MemberState.ACTIVE;
         }
         if (!view.answers(member)) {
-            return "unreachable";
+            return MemberState.UNREACHABLE;
         }
-        return member.votes() ? "standby" : "learner";
+        return member.votes() ? MemberState.STANDBY : MemberState.LEARNER;
+    }
+
+    /**
+     * The database members and their quorum.
+     *
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect
+     *     a new one: 500 to 30000.
+     */
+    record MastersView(
+            List<MasterStatus> items,
+            String epoch,
+            String leader,
+            long term,
+            long committed,
+            @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
+            boolean changing,
+            Instant at,
+            Votes quorum,
+            long revision,
+            Optional<LastRecovery> recovered) {}
+
+    /** One database member. */
+    record MasterStatus(
+            String node,
+            String name,
+            String zone,
+            MemberState state,
+            boolean voter,
+            boolean witness,
+            boolean observer,
+            List<String> addresses,
+            long lagEntries,
+            long lastContactMillis,
+            Optional<Long> clockAheadMillis) {}
+
+    /** The votes and the fault tolerance. */
+    record Votes(
+            int voters,
+            long reached,
+            int needed,
+            int mayLose,
+            boolean ok,
+            List<String> fatalZones) {}
+
+    /** The most recent forced recovery. */
+    record LastRecovery(long epoch, Instant at, String by, String on, List<String> without) {}
+
+    enum MemberState {
+        ACTIVE,
+        STANDBY,
+        LEARNER,
+        WITNESS,
+        OBSERVER,
+        UNREACHABLE,
+        UNKNOWN
     }
 }

@@ -6,10 +6,12 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.NodeView;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.fleet.ChangeNode;
@@ -21,8 +23,8 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Role;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,7 +54,7 @@ public final class NodeEndpoints {
                 Endpoint.live(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists nodes, by name.", "NodeList"),
+                        Doc.lists(TAG, "Lists nodes, by name.", NodeView.class),
                         call -> lists.of(call, Kind.NODE)),
                 Endpoint.writes(
                         Method.POST,
@@ -61,17 +63,20 @@ public final class NodeEndpoints {
                         new Doc(
                                 TAG,
                                 "Adds a server to the cluster over SSH.",
-                                "NewNode",
+                                Doc.Payload.of(Connecting.ConnectNodeRequest.class),
                                 202,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         connecting::connect),
                 Endpoint.live(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a node.", "Node"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns a node.", NodeView.class),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Updates a node.", "NodeInput", "Node"),
+                        Doc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -96,13 +101,12 @@ public final class NodeEndpoints {
                         Method.POST,
                         ONE + ":makeMaster",
                         Access.ADMIN,
-                        Doc.takes(
+                        Doc.reads(
                                 TAG,
                                 "Makes a standby the active master (200, Node). For a worker,"
                                     + " starts a swap that waits for its confirmation code (202,"
                                     + " Operation).",
-                                "",
-                                "Node"),
+                                NodeView.class),
                         transfer::makeMaster));
     }
 
@@ -111,7 +115,7 @@ public final class NodeEndpoints {
                 Method.POST,
                 ONE + verb,
                 Access.ADMIN,
-                Doc.takes(TAG, summary, "", "Node"),
+                Doc.reads(TAG, summary, NodeView.class),
                 call ->
                         desk.change(
                                 call,
@@ -127,25 +131,18 @@ public final class NodeEndpoints {
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateNodeRequest.class);
         NodeInput input =
                 new NodeInput(
-                        fields.optionalText("name"),
-                        fields.optionalText("zone"),
-                        fields.list("links").map(Servers::links),
-                        fields.optionalText("publicAddress"),
-                        fields.number("coefficientMilli", 0, 1_000_000),
-                        fields.optionalText("availability")
-                                .map(
-                                        word ->
-                                                Words.parse(
-                                                        "availability",
-                                                        word,
-                                                        NodeSpec.Availability.class)),
-                        fields.number("standInSeconds", 0, NodeSpec.MOST_STAND_IN),
-                        new Labels(fields.changes("labels")));
-        Optional<String> role = fields.optionalText("role");
-        fields.end();
+                        body.name(),
+                        body.zone(),
+                        body.links().map(Servers::links),
+                        body.publicAddress(),
+                        body.coefficientMilli(),
+                        body.availability(),
+                        body.standInSeconds(),
+                        new Labels(body.labels()));
+        Optional<String> role = body.role();
         role.ifPresent(words -> keepsRole(call, words));
         return desk.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
     }
@@ -192,4 +189,21 @@ public final class NodeEndpoints {
         transfer.mayGo(node, call.request().target().flag("force"));
         return desk.finish(call, new DeleteNode(node, call.ifMatch()));
     }
+
+    /**
+     * The request to update the node.
+     *
+     * @param standInSeconds 10 or more: how long another master must be lost before this worker
+     *     takes its place. 0: never.
+     */
+    record UpdateNodeRequest(
+            Optional<String> name,
+            Optional<String> zone,
+            Optional<List<Servers.NodeLinkRequest>> links,
+            Optional<String> publicAddress,
+            @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
+            Optional<NodeSpec.Availability> availability,
+            @IntRange(min = 0, max = NodeSpec.MOST_STAND_IN) Optional<Integer> standInSeconds,
+            Map<String, Optional<String>> labels,
+            Optional<String> role) {}
 }

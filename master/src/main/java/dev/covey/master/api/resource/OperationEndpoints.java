@@ -6,10 +6,11 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.EventView;
+import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.work.CancelOperation;
 import dev.covey.master.command.work.RetryOperation;
 import dev.covey.model.Kind;
@@ -44,13 +45,15 @@ public final class OperationEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists operations, by name.", "OperationList"),
+                        Doc.lists(TAG, "Lists operations, by name.", OperationView.class),
                         call -> lists.of(call, Kind.OPERATION)),
                 Endpoint.reads(
                         ONE,
                         Access.VIEWER,
                         Doc.reads(
-                                TAG, "Returns an operation with its stages and log.", "Operation"),
+                                TAG,
+                                "Returns an operation with its stages and log.",
+                                OperationView.class),
                         this::get),
                 Endpoint.writes(
                         Method.POST,
@@ -59,20 +62,20 @@ public final class OperationEndpoints {
                         new Doc(
                                 TAG,
                                 "Retries a failed operation. Credentials must be sent again.",
-                                "OperationRetry",
+                                Doc.Payload.of(RetryOperationRequest.class),
                                 200,
-                                "Operation"),
+                                Doc.Payload.of(OperationView.class)),
                         this::retry),
                 Endpoint.writes(
                         Method.POST,
                         ONE + ":cancel",
                         Access.ADMIN,
-                        Doc.takes(TAG, "Cancels an operation.", "", "Operation"),
+                        Doc.reads(TAG, "Cancels an operation.", OperationView.class),
                         call -> desk.change(call, new CancelOperation(call.variable("operation")))),
                 Endpoint.reads(
                         SELF + "/events",
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists events, newest first.", "EventList"),
+                        Doc.lists(TAG, "Lists events, newest first.", EventView.class),
                         call -> lists.of(call, Kind.EVENT)));
     }
 
@@ -83,12 +86,14 @@ public final class OperationEndpoints {
     }
 
     private Response retry(Call call) {
-        Fields fields = new Fields(call.request().json());
-        Optional<Provisioner.Access> access = fields.fields("server").map(Servers::access);
-        fields.end();
+        var body = call.body(RetryOperationRequest.class);
+        Optional<Provisioner.Access> access = body.server().map(Servers::access);
         Resource<OperationSpec, OperationStatus> operation =
                 desk.reader().local().find(Type.OPERATION, call.variable("operation"));
         access.ifPresent(a -> provisioner.remember(operation.id(), a));
         return desk.change(call, new RetryOperation(operation.id()));
     }
+
+    /** The request to retry the operation. */
+    record RetryOperationRequest(Optional<Servers.SshServerRequest> server) {}
 }

@@ -6,21 +6,23 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.InboundView;
+import dev.covey.master.api.shape.NodeView;
+import dev.covey.master.api.shape.RouteView;
+import dev.covey.master.api.shape.ViewContext;
+import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The whole at a glance: the map, and the figures of all nodes. */
 public final class OverviewEndpoints {
@@ -41,57 +43,71 @@ public final class OverviewEndpoints {
                         Doc.reads(
                                 "overview",
                                 "Returns the topology of masters, workers, inbounds and routes.",
-                                "Topology"),
+                                TopologyView.class),
                         this::topology),
                 Endpoint.live(
                         SELF + "/metrics",
                         Access.VIEWER,
-                        Doc.reads(
+                        Doc.lists(
                                 "overview",
                                 "Returns the latest metrics of all nodes.",
-                                "MetricsList"),
+                                NodeFigures.class),
                         this::metrics));
     }
 
     private Response topology(Call call) {
         Reading reading = desk.reading(call);
         Resources resources = reading.resources();
-        Shapes shapes = new Shapes(reading, desk.live());
-        ObjectNode answer = Json.object();
-        nodes(answer.putArray("masters"), shapes, resources, n -> n.spec().mayVote());
-        nodes(answer.putArray("workers"), shapes, resources, n -> n.spec().worker());
-        ArrayNode inbounds = answer.putArray("inbounds");
-        ArrayNode routes = answer.putArray("routes");
-        ArrayNode edges = answer.putArray("edges");
+        ViewContext views = new ViewContext(reading, desk.live());
+        List<InboundView> inbounds = new ArrayList<>();
+        List<Edge> edges = new ArrayList<>();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
-            inbounds.add(shapes.of(inbound));
-            edge(edges, "node/" + inbound.spec().node(), inbound.key().toString());
+            inbounds.add(InboundView.of(inbound, inbound.spec(), views));
+            edges.add(new Edge("node/" + inbound.spec().node(), inbound.key().toString()));
             if (!inbound.spec().route().isEmpty()) {
-                edge(edges, inbound.key().toString(), "route/" + inbound.spec().route());
+                edges.add(new Edge(inbound.key().toString(), "route/" + inbound.spec().route()));
             }
         }
-        resources.list(Type.ROUTE).forEach(route -> routes.add(shapes.of(route)));
-        answer.put("revision", resources.view().revision());
-        return reading.mark(Response.json(answer));
+        var routes =
+                resources.list(Type.ROUTE).stream()
+                        .map(route -> RouteView.of(route, route.spec(), views))
+                        .toList();
+        return reading.mark(
+                Response.json(
+                        new TopologyView(
+                                nodes(views, NodeSpec::mayVote),
+                                nodes(views, NodeSpec::worker),
+                                inbounds,
+                                routes,
+                                edges,
+                                resources.view().revision())));
     }
 
-    private static void nodes(
-            ArrayNode list,
-            Shapes shapes,
-            Resources resources,
-            Predicate<Resource<NodeSpec, NodeStatus>> which) {
-        resources.list(Type.NODE).stream().filter(which).forEach(n -> list.add(shapes.of(n)));
-    }
-
-    private static void edge(ArrayNode edges, String from, String to) {
-        edges.addObject().put("from", from).put("to", to);
+    private static List<NodeView> nodes(ViewContext views, Predicate<NodeSpec> which) {
+        return views.resources().list(Type.NODE).stream()
+                .filter(node -> which.test(node.spec()))
+                .map(node -> NodeView.of(node, node.spec(), views))
+                .toList();
     }
 
     private Response metrics(Call call) {
         Reading reading = desk.reading(call);
-        ObjectNode answer = Json.object();
-        answer.putPOJO("items", desk.live().telemetry().latest());
-        answer.put("revision", reading.resources().view().revision());
-        return reading.mark(Response.json(answer));
+        return reading.mark(
+                Response.json(
+                        new ResourceList<>(
+                                desk.live().telemetry().latest(),
+                                reading.resources().view().revision())));
     }
+
+    /** The cluster's nodes, inbounds and routes as a graph. */
+    record TopologyView(
+            List<NodeView> masters,
+            List<NodeView> workers,
+            List<InboundView> inbounds,
+            List<RouteView> routes,
+            List<Edge> edges,
+            long revision) {}
+
+    /** An edge between two resource keys. */
+    record Edge(String from, String to) {}
 }

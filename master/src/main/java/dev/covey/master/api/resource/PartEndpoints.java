@@ -6,10 +6,13 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.FlavorView;
+import dev.covey.master.api.shape.KeypairView;
+import dev.covey.master.api.shape.NetworkView;
 import dev.covey.master.command.Command;
 import dev.covey.master.command.instances.CreateNetwork;
 import dev.covey.master.command.instances.CreatePart;
@@ -24,10 +27,9 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Spec;
 import dev.covey.model.Subnet;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,9 +56,24 @@ public final class PartEndpoints {
     /** The endpoints. */
     public List<Endpoint> endpoints() {
         return Stream.of(
-                        of(Type.FLAVOR, InstanceSpec::flavor, PartEndpoints::flavor),
-                        of(Type.KEYPAIR, i -> i.setting().keypair(), PartEndpoints::keypair),
-                        of(Type.NETWORK, i -> i.setting().network(), PartEndpoints::network),
+                        of(
+                                Type.FLAVOR,
+                                InstanceSpec::flavor,
+                                FlavorView.class,
+                                CreateFlavorRequest.class,
+                                PartEndpoints::flavor),
+                        of(
+                                Type.KEYPAIR,
+                                i -> i.setting().keypair(),
+                                KeypairView.class,
+                                CreateKeypairRequest.class,
+                                PartEndpoints::keypair),
+                        of(
+                                Type.NETWORK,
+                                i -> i.setting().network(),
+                                NetworkView.class,
+                                CreateNetworkRequest.class,
+                                PartEndpoints::network),
                         List.of(
                                 Endpoint.reads(
                                         SELF + "/flavors/{flavor}/room",
@@ -65,38 +82,39 @@ public final class PartEndpoints {
                                                 TAG,
                                                 "Returns how many more instances of a flavor fit on"
                                                         + " the workers, up to 1000.",
-                                                "Room"),
+                                                RoomView.class),
                                         this::room)))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private <S extends Spec> List<Endpoint> of(
+    private <S extends Spec, R extends Record> List<Endpoint> of(
             Type<S, NoStatus> type,
             Function<InstanceSpec, String> part,
-            Function<Fields, Command> create) {
+            Class<? extends Record> view,
+            Class<R> request,
+            Function<R, Command> create) {
         Kind kind = type.kind();
         String word = kind.word();
-        String shape = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
+
         String all = SELF + "/" + kind.plural();
         String one = all + "/{" + word + "}";
         return List.of(
                 Endpoint.reads(
                         all,
                         Access.VIEWER,
-                        Doc.reads(
-                                TAG, "Lists %s, by name.".formatted(kind.plural()), shape + "List"),
+                        Doc.lists(TAG, "Lists %s, by name.".formatted(kind.plural()), view),
                         call -> lists.of(call, kind)),
                 Endpoint.writes(
                         Method.POST,
                         all,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Creates a %s.".formatted(word), "New" + shape, shape),
-                        call -> desk.make(call, read(call, create))),
+                        Doc.makes(TAG, "Creates a %s.".formatted(word), request, view),
+                        call -> desk.make(call, create.apply(call.body(request)))),
                 Endpoint.reads(
                         one,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Returns a %s.".formatted(word), shape),
+                        Doc.reads(TAG, "Returns a %s.".formatted(word), view),
                         call -> get(call, type)),
                 Endpoint.writes(
                         Method.DELETE,
@@ -120,32 +138,51 @@ public final class PartEndpoints {
         Resources resources = desk.reading(call).resources();
         FlavorSpec flavor = resources.find(Type.FLAVOR, call.variable("flavor")).spec();
         int room = new Workers(resources, _ -> false).scheduler().room(Need.of(flavor), MOST_ROOM);
-        return Response.json(Json.object().put("instances", room));
+        return Response.json(new RoomView(room));
     }
 
-    private static Command read(Call call, Function<Fields, Command> create) {
-        Fields fields = new Fields(call.request().json());
-        Command command = create.apply(fields);
-        fields.end();
-        return command;
-    }
-
-    private static Command flavor(Fields fields) {
+    private static Command flavor(CreateFlavorRequest body) {
         return new CreatePart(
-                fields.text("name"),
+                body.name(),
                 new FlavorSpec(
-                        fields.number("cpuMillis", 0, Integer.MAX_VALUE).orElse(1000),
-                        fields.number("memoryBytes").orElse(0L),
-                        fields.number("diskBytes").orElse(0L)));
+                        body.cpuMillis().orElse(1000),
+                        body.memoryBytes(),
+                        body.diskBytes().orElse(0L)));
     }
 
-    private static Command keypair(Fields fields) {
-        return new CreatePart(
-                fields.text("name"), new KeypairSpec(fields.text("publicKey").strip()));
+    private static Command keypair(CreateKeypairRequest body) {
+        return new CreatePart(body.name(), new KeypairSpec(body.publicKey().strip()));
     }
 
-    private static Command network(Fields fields) {
-        return new CreateNetwork(
-                fields.text("name"), fields.optionalText("range").map(Subnet::parse));
+    private static Command network(CreateNetworkRequest body) {
+        return new CreateNetwork(body.name(), body.range().map(Subnet::parse));
     }
+
+    /** The request to create one flavor. */
+    record CreateFlavorRequest(
+            String name,
+            @IntRange(min = 0, max = Integer.MAX_VALUE) Optional<Integer> cpuMillis,
+            long memoryBytes,
+            Optional<Long> diskBytes) {}
+
+    /**
+     * The request to create one keypair.
+     *
+     * @param publicKey One line as in authorized_keys.
+     */
+    record CreateKeypairRequest(String name, String publicKey) {}
+
+    /**
+     * The request to create one network.
+     *
+     * @param range Address range; default: an unused range.
+     */
+    record CreateNetworkRequest(String name, Optional<String> range) {}
+
+    /**
+     * How many more instances fit.
+     *
+     * @param instances How many more the workers could take now; at most 1000.
+     */
+    record RoomView(int instances) {}
 }

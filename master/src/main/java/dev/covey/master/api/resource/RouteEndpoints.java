@@ -6,10 +6,10 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.RouteView;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.vpn.ChangeRoute;
 import dev.covey.master.command.vpn.CreateRoute;
@@ -17,8 +17,8 @@ import dev.covey.master.command.vpn.DeleteRoute;
 import dev.covey.model.Kind;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Routes: pools of inbounds. */
@@ -43,21 +43,26 @@ public final class RouteEndpoints {
                 Endpoint.reads(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists routes, by name.", "RouteList"),
+                        Doc.lists(TAG, "Lists routes, by name.", RouteView.class),
                         call -> lists.of(call, Kind.ROUTE)),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Creates a route.", "RouteInput", "Route"),
+                        Doc.makes(
+                                TAG, "Creates a route.", CreateRouteRequest.class, RouteView.class),
                         this::create),
                 Endpoint.reads(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a route.", "Route"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns a route.", RouteView.class),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Updates a route.", "RouteInput", "Route"),
+                        Doc.takes(
+                                TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -73,24 +78,22 @@ public final class RouteEndpoints {
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name");
-        Optional<RouteSpec.Algorithm> algorithm = algorithm(fields);
-        fields.end();
+        var body = call.body(CreateRouteRequest.class);
+        String name = body.name();
+        Optional<RouteSpec.Algorithm> algorithm = body.algorithm();
         return desk.make(
                 call, new CreateRoute(name, algorithm.orElse(RouteSpec.Algorithm.LEAST_LOADED)));
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
+        var body = call.body(UpdateRouteRequest.class);
         ChangeRoute change =
                 new ChangeRoute(
                         call.variable("route"),
                         call.ifMatch(),
-                        fields.optionalText("name"),
-                        algorithm(fields),
-                        new Labels(fields.changes("labels")));
-        fields.end();
+                        body.name(),
+                        body.algorithm(),
+                        new Labels(body.labels()));
         return desk.change(call, change);
     }
 
@@ -106,8 +109,12 @@ public final class RouteEndpoints {
                                 .route(reading.resources().find(Type.ROUTE, route))));
     }
 
-    private static Optional<RouteSpec.Algorithm> algorithm(Fields fields) {
-        return fields.optionalText("algorithm")
-                .map(word -> Words.parse("algorithm", word, RouteSpec.Algorithm.class));
-    }
+    /** The request to create one route. */
+    record CreateRouteRequest(String name, Optional<RouteSpec.Algorithm> algorithm) {}
+
+    /** The request to update the route. */
+    record UpdateRouteRequest(
+            Optional<String> name,
+            Optional<RouteSpec.Algorithm> algorithm,
+            Map<String, Optional<String>> labels) {}
 }

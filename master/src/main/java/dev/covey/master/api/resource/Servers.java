@@ -1,6 +1,6 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.http.Fields;
+import dev.covey.master.api.http.IntRange;
 import dev.covey.model.Check;
 import dev.covey.model.Link;
 import dev.covey.model.Problem;
@@ -21,16 +21,15 @@ final class Servers {
 
     private Servers() {}
 
-    static Provisioner.Access access(Fields server) {
+    static Provisioner.Access access(SshServerRequest server) {
         Provisioner.Access access =
                 new Provisioner.Access(
-                        server.text("host"),
-                        server.number("port", 1, 65535).orElse(SSH),
-                        server.optionalText("user").orElse("root"),
-                        server.optionalText("password"),
-                        server.optionalText("privateKey"),
-                        server.optionalText("hostKey"));
-        server.end();
+                        server.host(),
+                        server.port().orElse(SSH),
+                        server.user().orElse("root"),
+                        server.password(),
+                        server.privateKey(),
+                        server.hostKey());
         Check.host("server.host", access.host());
         Check.that(
                 access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"),
@@ -51,17 +50,16 @@ final class Servers {
     }
 
     /** The links of a node. */
-    static List<Link> links(List<Fields> links) {
+    static List<Link> links(List<NodeLinkRequest> links) {
         return links.stream().map(Servers::link).toList();
     }
 
-    private static Link link(Fields fields) {
+    private static Link link(NodeLinkRequest body) {
         Link link =
                 new Link(
-                        fields.number("number", 0, Link.LAST).orElseThrow(Servers::noNumber),
-                        fields.text("address"),
-                        fields.number("priority", 0, 255).orElse(0));
-        fields.end();
+                        body.number().orElseThrow(Servers::noNumber),
+                        body.address(),
+                        body.priority().orElse(0));
         return link;
     }
 
@@ -99,5 +97,26 @@ final class Servers {
                 .sorted()
                 .map(r -> r.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(","));
+    }
+
+    /** The node link in a request. */
+    record NodeLinkRequest(
+            @IntRange(min = 0, max = Link.LAST) Optional<Integer> number,
+            String address,
+            @IntRange(min = 0, max = 255) Optional<Integer> priority) {}
+
+    /** The SSH server in a request. */
+    record SshServerRequest(
+            String host,
+            @IntRange(min = 1, max = 65535) Optional<Integer> port,
+            Optional<String> user,
+            Optional<String> password,
+            Optional<String> privateKey,
+            Optional<String> hostKey) {
+
+        @Override
+        public String toString() {
+            return "SshServerRequest[redacted]";
+        }
     }
 }

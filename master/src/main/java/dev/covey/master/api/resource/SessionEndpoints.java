@@ -1,12 +1,12 @@
 package dev.covey.master.api.resource;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.api.auth.Caller;
 import dev.covey.master.api.auth.Cookies;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Expect;
@@ -15,14 +15,12 @@ import dev.covey.master.command.access.OpenSession;
 import dev.covey.master.command.access.SetPassword;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
+import dev.covey.model.Permission;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import dev.covey.pki.token.Tokens;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Logging in and out, and one's own password. */
 public final class SessionEndpoints {
@@ -48,12 +46,16 @@ public final class SessionEndpoints {
                         Method.POST,
                         PATH,
                         Access.PUBLIC,
-                        Doc.makes(TAG, "Logs in with name and password.", "Login", "Session"),
+                        Doc.makes(
+                                TAG,
+                                "Logs in with name and password.",
+                                CreateSessionRequest.class,
+                                SessionView.class),
                         this::login),
                 Endpoint.reads(
                         PATH,
                         Access.OWN,
-                        Doc.reads(TAG, "Returns the current session.", "Session"),
+                        Doc.reads(TAG, "Returns the current session.", SessionView.class),
                         this::get),
                 Endpoint.writes(
                         Method.DELETE, PATH, Access.OWN, Doc.does(TAG, "Logs out."), this::logout),
@@ -62,15 +64,17 @@ public final class SessionEndpoints {
                         PATH + ":password",
                         Access.OWN,
                         Doc.takes(
-                                TAG, "Changes the caller's password.", "PasswordChange", "Session"),
+                                TAG,
+                                "Changes the caller's password.",
+                                ChangePasswordRequest.class,
+                                SessionView.class),
                         this::password));
     }
 
     private Response login(Call call) {
-        Fields fields = new Fields(call.request().json());
-        String name = fields.text("name");
-        String password = fields.text("password");
-        fields.end();
+        var body = call.body(CreateSessionRequest.class);
+        String name = body.name();
+        String password = body.password();
         Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
         String cookie = tokens.session();
         var done =
@@ -96,11 +100,7 @@ public final class SessionEndpoints {
         }
         Caller caller = call.caller();
         return Response.json(
-                Json.object()
-                        .put("admin", caller.actor().name())
-                        .put("role", Words.of(caller.actor().permission()))
-                        .put("csrf", "")
-                        .put("mustChangePassword", false));
+                new SessionView(caller.actor().name(), caller.actor().permission(), "", false));
     }
 
     private Response logout(Call call) {
@@ -122,10 +122,9 @@ public final class SessionEndpoints {
                                                 "Expected a session, but tokens have no password."
                                                         + " Reset an administrator's with"
                                                         + " /v1/admins/{name}:reset."));
-        Fields fields = new Fields(call.request().json());
-        String old = fields.text("old");
-        String chosen = fields.text("new");
-        fields.end();
+        var body = call.body(ChangePasswordRequest.class);
+        String old = body.old();
+        String chosen = body.newPassword();
         logins.check(call.request(), admin.name(), old);
         String cookie = Cookies.value(call.request()).orElseThrow();
         String hash = logins.hash(chosen);
@@ -146,11 +145,26 @@ public final class SessionEndpoints {
                 .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()));
     }
 
-    private static ObjectNode shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
-        return Json.object()
-                .put("admin", admin.name())
-                .put("role", Words.of(admin.spec().role()))
-                .put("csrf", Cookies.csrf(cookie))
-                .put("mustChangePassword", admin.spec().mustChangePassword());
+    private static SessionView shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
+        return new SessionView(
+                admin.name(),
+                admin.spec().role(),
+                Cookies.csrf(cookie),
+                admin.spec().mustChangePassword());
+    }
+
+    /** The request to create one session. */
+    record CreateSessionRequest(String name, String password) {}
+
+    /** The request to change the password. */
+    record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {}
+
+    /** The caller's identity and CSRF token. */
+    record SessionView(String admin, Permission role, String csrf, boolean mustChangePassword) {
+
+        @Override
+        public String toString() {
+            return "SessionView[redacted]";
+        }
     }
 }

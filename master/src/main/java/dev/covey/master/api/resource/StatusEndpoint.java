@@ -6,11 +6,15 @@ import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.http.Refusals;
+import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.ClusterView;
+import dev.covey.master.api.shape.NodeView;
 import dev.covey.master.api.shape.QuorumState;
-import dev.covey.master.api.shape.Shapes;
+import dev.covey.master.api.shape.ViewContext;
 import dev.covey.master.connectivity.MemberProber;
+import dev.covey.master.connectivity.PortProbe;
 import dev.covey.master.connectivity.ProbeRound;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -23,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -56,7 +59,7 @@ public final class StatusEndpoint {
                 Endpoint.reads(
                         "/v1/status",
                         Access.MEMBER,
-                        Doc.reads("system", summary, "Status"),
+                        Doc.reads("system", summary, StatusView.class),
                         this::show));
     }
 
@@ -68,16 +71,14 @@ public final class StatusEndpoint {
                         ? Optional.of(prober.start(self, desk.reader().local(), wait))
                         : Optional.empty();
         Reading reading = desk.reader().within(wait);
-        ObjectNode answer = document(reading);
+        ObjectNode answer = Json.tree(document(reading, probes));
         if (call.known().isEmpty()
                 && Forwarded.node(call.request(), reading.resources())
                         .filter(node -> node.spec().master())
                         .isEmpty()) {
             redact(answer);
         }
-        ArrayNode results = answer.putArray("probes");
-        probes.ifPresent(round -> round.results().forEach(probe -> results.add(probe.toJson())));
-        answer.put("clockMillis", clock.millis());
+
         return reading.mark(Response.json(answer));
     }
 
@@ -90,23 +91,34 @@ public final class StatusEndpoint {
         return Duration.ofMillis(Math.clamp(Long.parseLong(millis), 200, LONGEST_WAIT_MILLIS));
     }
 
-    private ObjectNode document(Reading reading) {
+    private StatusView document(Reading reading, Optional<ProbeRound> probes) {
         Resources resources = reading.resources();
         QuorumState quorum = new QuorumState(desk.live().quorum().view(), reading.confirmed());
-        Shapes shapes = new Shapes(resources, desk.live(), () -> quorum);
-        ObjectNode answer = Json.object();
-        answer.put("node", quorum.view().self());
-        answer.put("active", quorum.ok() && desk.live().leadership().standing().isActive());
-        answer.put("believedLeader", quorum.view().leader().orElse(""));
-        answer.set("cluster", shapes.of(ClusterEndpoints.self(resources)));
-        answer.set("masters", masters.document(reading, quorum));
-        ObjectNode nodes = answer.putObject("nodes");
-        ArrayNode items = nodes.putArray("items");
-        resources.list(Type.NODE).stream()
-                .sorted(Comparator.comparing(Resource::name))
-                .forEach(node -> items.add(shapes.of(node)));
-        nodes.put("revision", resources.view().revision());
-        return answer;
+        ViewContext views = new ViewContext(resources, desk.live(), () -> quorum);
+        var self = resources.needOwnCluster();
+        var nodes =
+                resources.list(Type.NODE).stream()
+                        .sorted(Comparator.comparing(Resource::name))
+                        .map(node -> NodeView.of(node, node.spec(), views))
+                        .toList();
+        return new StatusView(
+                quorum.view().self(),
+                quorum.ok() && desk.live().leadership().standing().isActive(),
+                quorum.view().leader().orElse(""),
+                ClusterView.of(self, self.spec(), views, Optional.empty()),
+                masters.document(reading, quorum),
+                new ResourceList<>(nodes, resources.view().revision()),
+                probes.stream()
+                        .flatMap(round -> round.results().stream())
+                        .map(
+                                probe ->
+                                        new ProbeResult(
+                                                probe.node(),
+                                                probe.address().host(),
+                                                probe.address().port(),
+                                                probe.result()))
+                        .toList(),
+                clock.millis());
     }
 
     /** A worker or witness gets only the fields that the commands need; a new field stays out. */
@@ -133,4 +145,18 @@ public final class StatusEndpoint {
             }
         }
     }
+
+    /** One master's view of the cluster. Workers and witnesses get only some fields. */
+    record StatusView(
+            String node,
+            boolean active,
+            String believedLeader,
+            ClusterView cluster,
+            MasterEndpoints.MastersView masters,
+            ResourceList<NodeView> nodes,
+            List<ProbeResult> probes,
+            long clockMillis) {}
+
+    /** The result of connecting to another member's port. */
+    record ProbeResult(String node, String host, int port, PortProbe.Result result) {}
 }

@@ -59,7 +59,7 @@ public record SubscriptionRelayEndpoints(
         return Endpoint.asks(
                 path,
                 Access.PUBLIC,
-                Doc.takes("subscription", summary, JSON, JSON),
+                new Doc("subscription", summary, Doc.Payload.of(JSON), 200, Doc.Payload.of(JSON)),
                 call -> Response.json(reply.apply(call.request())));
     }
 

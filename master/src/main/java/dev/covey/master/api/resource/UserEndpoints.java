@@ -6,12 +6,13 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.shape.UserView;
 import dev.covey.master.command.Expect;
+import dev.covey.master.command.Labels;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.vpn.ChangeUser;
 import dev.covey.master.command.vpn.CreateUser;
@@ -25,7 +26,10 @@ import dev.covey.master.subscription.qr.QrSvg;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Users of the VPN, their links and QR codes. */
 public final class UserEndpoints {
@@ -53,21 +57,26 @@ public final class UserEndpoints {
                 Endpoint.live(
                         ALL,
                         Access.VIEWER,
-                        Doc.reads(TAG, "Lists users, by name.", "UserList"),
+                        Doc.lists(TAG, "Lists users, by name.", UserView.class),
                         call -> lists.of(call, Kind.USER)),
                 Endpoint.writes(
                         Method.POST,
                         ALL,
                         Access.ADMIN,
-                        Doc.makes(TAG, "Creates a user.", "UserInput", "User"),
+                        Doc.makes(
+                                TAG, "Creates a user.", UserSettingsRequest.class, UserView.class),
                         this::create),
                 Endpoint.live(
-                        ONE, Access.VIEWER, Doc.reads(TAG, "Returns a user.", "User"), this::get),
+                        ONE,
+                        Access.VIEWER,
+                        Doc.reads(TAG, "Returns a user.", UserView.class),
+                        this::get),
                 Endpoint.writes(
                         Method.PATCH,
                         ONE,
                         Access.ADMIN,
-                        Doc.takes(TAG, "Updates a user.", "UserInput", "User"),
+                        Doc.takes(
+                                TAG, "Updates a user.", UserSettingsRequest.class, UserView.class),
                         this::change),
                 Endpoint.writes(
                         Method.DELETE,
@@ -82,23 +91,24 @@ public final class UserEndpoints {
                         Method.POST,
                         ONE + ":reset",
                         Access.ADMIN,
-                        Doc.takes(TAG, "Resets a user's traffic usage to 0.", "", "User"),
+                        Doc.reads(TAG, "Resets a user's traffic usage to 0.", UserView.class),
                         call -> desk.change(call, new ResetUsage(call.variable("user")))),
                 Endpoint.writes(
                         Method.POST,
                         ONE + ":revoke",
                         Access.ADMIN,
-                        Doc.takes(
+                        Doc.reads(
                                 TAG,
                                 "Revokes a user's link and credential and issues new ones.",
-                                "",
-                                "User"),
+                                UserView.class),
                         call -> desk.change(call, new RevokeUser(call.variable("user"), seals))),
                 Endpoint.live(
                         ONE + "/link",
                         Access.ADMIN,
                         Doc.reads(
-                                TAG, "Returns a user's links. Treat them as secrets.", "UserLinks"),
+                                TAG,
+                                "Returns a user's links. Treat them as secrets.",
+                                UserLinks.class),
                         this::link),
                 Endpoint.live(
                         ONE + "/qr",
@@ -116,16 +126,12 @@ public final class UserEndpoints {
     }
 
     private Response create(Call call) {
-        Fields fields = new Fields(call.request().json());
-        UserInput input = VpnInput.user(fields);
-        fields.end();
+        UserInput input = input(call);
         return desk.make(call, new CreateUser(input, seals));
     }
 
     private Response change(Call call) {
-        Fields fields = new Fields(call.request().json());
-        UserInput input = VpnInput.user(fields);
-        fields.end();
+        UserInput input = input(call);
         return desk.change(call, new ChangeUser(call.variable("user"), call.ifMatch(), input));
     }
 
@@ -163,5 +169,29 @@ public final class UserEndpoints {
                 "no_link",
                 "Expected a route with a healthy inbound, but this user has none. Add one, or check"
                         + " the inbounds.");
+    }
+
+    /** The request to create or update a user. */
+    record UserSettingsRequest(
+            Optional<String> name,
+            Optional<Boolean> enabled,
+            Optional<Long> dataLimitBytes,
+            Optional<Instant> expiresAt,
+            Optional<List<String>> routes,
+            Optional<String> note,
+            Map<String, Optional<String>> labels) {}
+
+    private static UserInput input(Call call) {
+        var body = call.body(UserSettingsRequest.class);
+        boolean neverExpires = call.request().json().path("expiresAt").isNull();
+        return new UserInput(
+                body.name(),
+                body.enabled(),
+                body.dataLimitBytes(),
+                body.expiresAt(),
+                neverExpires,
+                body.routes(),
+                body.note(),
+                new Labels(body.labels()));
     }
 }

@@ -6,7 +6,6 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Fields;
 import dev.covey.master.api.http.Method;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Seals;
@@ -14,6 +13,7 @@ import dev.covey.master.command.fleet.SetWebhook;
 import dev.covey.master.webhook.Message;
 import dev.covey.master.webhook.Messenger;
 import dev.covey.master.webhook.Target;
+import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -21,8 +21,6 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +55,8 @@ public final class WebhookEndpoints {
                                 TAG,
                                 "Configures the webhook that receives events, signed according to"
                                         + " Standard Webhooks.",
-                                "WebhookInput",
-                                "Cluster"),
+                                SetWebhookRequest.class,
+                                ClusterSpec.class),
                         this::set),
                 Endpoint.writes(
                         Method.DELETE,
@@ -70,22 +68,17 @@ public final class WebhookEndpoints {
                         Method.POST,
                         WEBHOOK + ":test",
                         Access.ADMIN,
-                        Doc.takes(
+                        Doc.reads(
                                 TAG,
                                 "Sends a test event and returns the webhook's response.",
-                                "",
-                                "WebhookAnswer"),
+                                WebhookAnswerView.class),
                         this::test));
     }
 
     private Response set(Call call) {
-        Fields fields = new Fields(call.request().json());
-        Target target = Target.of(fields.text("url"), fields.text("secret"));
-        Severity severity =
-                fields.optionalText("severity")
-                        .map(word -> Words.parse("severity", word, Severity.class))
-                        .orElse(Severity.WARNING);
-        fields.end();
+        var body = call.body(SetWebhookRequest.class);
+        Target target = Target.of(body.url(), body.secret());
+        Severity severity = body.severity().orElse(Severity.WARNING);
         return desk.change(call, change(call, Optional.of(target), severity));
     }
 
@@ -94,7 +87,7 @@ public final class WebhookEndpoints {
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
-        return ClusterEndpoints.self(desk.reader().local());
+        return desk.reader().local().needOwnCluster();
     }
 
     private Response test(Call call) {
@@ -105,10 +98,21 @@ public final class WebhookEndpoints {
                         time.instant(),
                         new EventSpec(Severity.NOTICE, "test", "", text));
         try {
-            return Response.json(Json.object().put("answer", messenger.send(self(), message)));
+            return Response.json(new WebhookAnswerView(messenger.send(self(), message)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Unknown(call.requestId()));
         }
     }
+
+    /**
+     * The request to set the webhook.
+     *
+     * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
+     * @param severity Minimum severity to send; warning if it is left out.
+     */
+    record SetWebhookRequest(String url, String secret, Optional<Severity> severity) {}
+
+    /** The receiver's reply to a test. */
+    record WebhookAnswerView(String answer) {}
 }

@@ -6,8 +6,6 @@ import dev.covey.master.rows.ObservedCertificates.Item;
 import dev.covey.master.rows.ObservedCertificates.Use;
 import dev.covey.master.rows.Validity;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Row;
 import java.time.Instant;
@@ -16,7 +14,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Certificates as JSON: authorities first, then those of consoles and of nodes, by name. */
 public record CertificateShapes(Resources resources, Instant now) {
@@ -24,7 +21,7 @@ public record CertificateShapes(Resources resources, Instant now) {
     private record Shown(Item item, String node, String name, boolean revoked) {}
 
     /** All of them. */
-    public List<ObjectNode> all() {
+    public List<CertificateView> all() {
         Map<String, Shown> byFingerprint = new LinkedHashMap<>();
         ClusterTrust.of(resources.view()).stream()
                 .flatMap(trust -> trust.formerly().stream())
@@ -59,20 +56,31 @@ public record CertificateShapes(Resources resources, Instant now) {
         return new Shown(item, "", "", revoked);
     }
 
-    private ObjectNode shape(Shown shown) {
+    private CertificateView shape(Shown shown) {
         Item item = shown.item();
-        ObjectNode shape = Json.object();
-        shape.put("use", Words.of(item.use()));
-        shape.put("node", shown.node());
-        shape.put("name", shown.name());
-        shape.put("subject", item.subject());
-        shape.put("issuer", item.issuer());
-        shape.put("issuedAt", item.issuedAt().toString());
-        shape.put("expiresAt", item.expiresAt().toString());
-        shape.put("keyPin", item.keyPin());
-        shape.put("fingerprint", item.fingerprint());
-        Validity validity = shown.revoked() ? Validity.REVOKED : Validity.of(item, now);
-        shape.put("state", Words.of(validity));
-        return shape;
+        return new CertificateView(
+                item.use(),
+                shown.node(),
+                shown.name(),
+                item.subject(),
+                item.issuer(),
+                item.issuedAt(),
+                item.expiresAt(),
+                item.keyPin(),
+                item.fingerprint(),
+                shown.revoked() ? Validity.REVOKED : Validity.of(item, now));
     }
+
+    /** A certificate as the API returns it. */
+    public record CertificateView(
+            Use use,
+            String node,
+            String name,
+            String subject,
+            String issuer,
+            Instant issuedAt,
+            Instant expiresAt,
+            String keyPin,
+            String fingerprint,
+            Validity state) {}
 }

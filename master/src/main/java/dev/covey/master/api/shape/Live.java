@@ -1,6 +1,5 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.master.fleet.Sights;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.runtime.quorum.Quorum;
 import dev.covey.runtime.store.Leadership;
@@ -10,12 +9,12 @@ import java.util.function.Supplier;
  * What is known beside the store; only the active master knows all of it.
  *
  * @param telemetry live figures of the nodes
- * @param sights how the linked clusters are
+ * @param views builds the API view of any resource
  * @param caDigest SHA-256 of this cluster's authority, by which others know it when they link it
  */
 public record Live(
         Telemetry telemetry,
         Quorum quorum,
         Leadership leadership,
-        Sights sights,
+        ViewContext.Factory views,
         Supplier<String> caDigest) {}

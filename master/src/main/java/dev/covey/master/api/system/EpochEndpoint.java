@@ -9,15 +9,12 @@ import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.api.shape.Live;
 import dev.covey.master.rows.Recovery;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.View;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code GET /v1/epoch}: how far this one master's copy of the database reaches. Asked when there
@@ -51,7 +48,7 @@ public final class EpochEndpoint {
                                 "system",
                                 "Returns the incarnation, term and revision of this master's copy"
                                         + " of the database.",
-                                "Epoch"),
+                                EpochView.class),
                         this::show));
     }
 
@@ -59,25 +56,40 @@ public final class EpochEndpoint {
         Reading reading = reader.reading(call.request());
         View view = reading.resources().view();
         QuorumView group = live.quorum().view();
-        ObjectNode answer = Json.object();
-        answer.put("node", self);
-        answer.put("incarnation", view.incarnation());
-        answer.put("quorum", reading.staleSeconds().isEmpty());
-        answer.put("leader", group.leader().orElse(""));
-        answer.put("term", group.term());
-        answer.put("revision", view.revision());
-        Optional<Instant> changed = ClusterTime.read(view);
-        answer.put("changedAt", changed.map(Instant::toString).orElse(null));
-        ArrayNode recoveries = answer.putArray("recoveries");
-        Recovery.all(view).forEach(recovery -> show(recoveries.addObject(), recovery));
-        return reading.mark(Response.json(answer));
+        return reading.mark(
+                Response.json(
+                        new EpochView(
+                                self,
+                                view.incarnation(),
+                                reading.staleSeconds().isEmpty(),
+                                group.leader().orElse(""),
+                                group.term(),
+                                view.revision(),
+                                ClusterTime.read(view),
+                                Recovery.all(view).stream().map(EpochEndpoint::summary).toList())));
     }
 
-    private static void show(ObjectNode shape, Recovery recovery) {
-        shape.put("incarnation", recovery.incarnation());
-        shape.put("at", recovery.at().toString());
-        shape.put("survivor", recovery.survivor());
-        shape.putPOJO("lost", recovery.lost().stream().map(Recovery.Lost::id).toList());
-        shape.set("had", Json.tree(recovery.had()));
+    private static PastRecovery summary(Recovery recovery) {
+        return new PastRecovery(
+                recovery.incarnation(),
+                recovery.at(),
+                recovery.survivor(),
+                recovery.lost().stream().map(Recovery.Lost::id).toList(),
+                recovery.had());
     }
+
+    /** The position of this master's database replica. */
+    record EpochView(
+            String node,
+            long incarnation,
+            boolean quorum,
+            String leader,
+            long term,
+            long revision,
+            Optional<Instant> changedAt,
+            List<PastRecovery> recoveries) {}
+
+    /** One forced recovery. */
+    record PastRecovery(
+            long incarnation, Instant at, String survivor, List<String> lost, Recovery.Had had) {}
 }

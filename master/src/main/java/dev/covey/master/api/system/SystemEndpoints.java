@@ -9,7 +9,6 @@ import dev.covey.master.api.read.Reader;
 import dev.covey.master.api.shape.Live;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.Standing;
 import java.io.IOException;
@@ -17,8 +16,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Health, figures, and the package for bare servers. */
 public final class SystemEndpoints {
@@ -57,15 +56,15 @@ public final class SystemEndpoints {
                 Endpoint.reads(
                         "/healthz",
                         Access.PUBLIC,
-                        Doc.reads(TAG, "Reports whether this process is alive.", "Health"),
-                        call -> Response.json(Json.object().put("status", "ok"))),
+                        Doc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
+                        call -> Response.json(new HealthView("ok"))),
                 Endpoint.reads(
                         "/readyz",
                         Access.PUBLIC,
                         Doc.reads(
                                 TAG,
                                 "Reports whether this master is ready to serve requests.",
-                                "Readiness"),
+                                ReadinessView.class),
                         this::ready),
                 Endpoint.reads(
                         "/metrics",
@@ -103,11 +102,12 @@ public final class SystemEndpoints {
         boolean quorum = reader.fresh().isPresent();
         boolean ready =
                 call.request().target().flag("active") ? quorum && standing.isActive() : quorum;
-        ObjectNode body = Json.object();
-        body.put("role", standing.isActive() ? "active" : "standby");
-        body.put("active", view.leader().orElse(""));
-        body.put("quorum", quorum);
-        body.put("member", standing.role().name().toLowerCase(java.util.Locale.ROOT));
+        var body =
+                new ReadinessView(
+                        standing.isActive() ? "active" : "standby",
+                        view.leader().orElse(""),
+                        quorum,
+                        standing.role().name().toLowerCase(Locale.ROOT));
         return Response.json(ready ? 200 : 503, body);
     }
 
@@ -134,4 +134,10 @@ public final class SystemEndpoints {
     private static void copy(PackageSource.Archive archive, OutputStream out) throws IOException {
         Files.copy(archive.file(), out);
     }
+
+    /** The response of a live process. */
+    record HealthView(String status) {}
+
+    /** Whether this master can serve; its role is active or standby. */
+    record ReadinessView(String role, String active, boolean quorum, String member) {}
 }

@@ -80,7 +80,9 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
             if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
                 throw refused(
-                        "backup_foreign", file, "it is no backup, or of another version of Covey");
+                        "backup_foreign",
+                        file,
+                        "it is not a backup, or comes from another version of Covey");
             }
             return read(new DataInputStream(new PassphraseInput(raw, passphrase)));
         } catch (IOException e) {
@@ -98,7 +100,7 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
     private static byte[] part(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > LARGEST_PART) {
-            throw new IOException("a part is longer than any that is written");
+            throw new IOException("a section exceeds the maximum length");
         }
         return in.readNBytes(length);
     }
@@ -111,7 +113,7 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
         return new ProblemException(
                 new Problem.Conflict(
                         code,
-                        "Expected %s to be a whole backup, but %s. Use another one."
+                        "Expected %s to be a complete backup, but %s. Use another one."
                                 .formatted(file, why)));
     }
 

@@ -83,7 +83,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
     @Override
     public void put(String object, Path file) throws IOException, InterruptedException {
         if (Files.size(file) > LARGEST) {
-            throw new IOException("a bucket takes at most 5 GiB at once, and this is more");
+            throw new IOException("the file exceeds the S3 upload limit of 5 GiB");
         }
         byte[] _ = send("PUT", uri(object), BodyPublishers.ofFile(file), hash(file), TRANSFER);
     }
@@ -134,7 +134,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
         }
         Matcher code = CODE.matcher(new String(answer.body(), StandardCharsets.UTF_8));
         String why = code.find() ? code.group(1) : "HTTP " + answer.statusCode();
-        String told = "the bucket's service answers " + why;
+        String told = "the S3 service returned " + why;
         throw why.equals("NoSuchKey") ? new FileNotFoundException(told) : new IOException(told);
     }
 

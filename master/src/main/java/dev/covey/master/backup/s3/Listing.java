@@ -25,7 +25,7 @@ record Listing(List<Stored> objects, String next) {
         try {
             return read(factory.createXMLStreamReader(new ByteArrayInputStream(xml)));
         } catch (XMLStreamException | NumberFormatException e) {
-            throw new IOException("the service's list cannot be read", e);
+            throw new IOException("the S3 object list cannot be parsed", e);
         }
     }
 

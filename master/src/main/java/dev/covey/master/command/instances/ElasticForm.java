@@ -1,5 +1,6 @@
 package dev.covey.master.command.instances;
 
+import dev.covey.master.api.http.MergePatch;
 import dev.covey.model.Check;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
@@ -43,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param schedules as {@link dev.covey.model.Period} writes them
  * @param instancePort 0 for the same as {@code port}
  */
-record ElasticForm(
+@MergePatch
+public record ElasticForm(
         String cloud,
         String image,
         String flavor,
@@ -81,6 +83,7 @@ record ElasticForm(
         boolean rebalance) {
 
     /** How instances come by something new. */
+    @MergePatch
     record Replacing(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
     /** What is not said. */

@@ -182,7 +182,7 @@ public final class DnsNameController implements Controller {
                         number,
                         false,
                         problem);
-        String why = "'%s' is to lead to %s".formatted(next.name(), next.addresses());
+        String why = "'%s' should point to %s".formatted(next.name(), next.addresses());
         return write(key, next, situation, why).with(publish(key, next));
     }
 
@@ -193,7 +193,8 @@ public final class DnsNameController implements Controller {
         for (News news : situation.news()) {
             if (news.effect().equals(publish(key, told))) {
                 if (news instanceof News.Done) {
-                    return write(key, told.taken(), situation, "the DNS server has taken it");
+                    return write(
+                            key, told.taken(), situation, "the DNS server accepted the update");
                 }
                 if (news instanceof News.Failed(var _, var problem)) {
                     return failed(key, told, problem.message(), situation);
@@ -207,10 +208,11 @@ public final class DnsNameController implements Controller {
     private static Plan failed(String key, PublishedName told, String why, Situation situation) {
         Draft draft = situation.draft().put(key, Json.bytes(told.failed(why)));
         if (!told.problem().equals(why)) {
-            String text = "'%s' is not kept up to date. %s".formatted(told.name(), why);
+            String text =
+                    "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
             situation.event(draft, new EventSpec(Severity.WARNING, "dns_name", "", text));
         }
-        return Plan.of(draft, "the DNS server has not taken it").lookingAgain(AGAIN);
+        return Plan.of(draft, "the DNS update failed").lookingAgain(AGAIN);
     }
 
     private static PublishEffect publish(String key, PublishedName told) {

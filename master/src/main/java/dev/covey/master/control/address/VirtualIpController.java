@@ -102,7 +102,7 @@ public final class VirtualIpController implements Controller {
             return switch (news) {
                 case News.Progress _ -> taken(held, situation);
                 case News.Failed(var _, var problem) -> failed(held, problem.message(), situation);
-                case News.Done _ -> failed(held, "It was given up.", situation);
+                case News.Done _ -> failed(held, "The address was released.", situation);
             };
         }
         return Plan.NOTHING.with(hold(held));

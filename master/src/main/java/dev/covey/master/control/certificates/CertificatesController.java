@@ -109,7 +109,7 @@ public final class CertificatesController implements Controller {
                             "the console on '%s' (--tls-cert) expires at %s. Renew it and replace the files."
                                     .formatted(node, end);
                     case AUTHORITY ->
-                            "the cluster's authority expires at %s. 'covey cert rotate --ca' replaces it."
+                            "the cluster's CA expires at %s. Run 'covey cert rotate --ca' to replace it."
                                     .formatted(end);
                 };
     }

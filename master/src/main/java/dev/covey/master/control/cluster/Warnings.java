@@ -71,7 +71,7 @@ final class Warnings {
                 .ifPresent(
                         since ->
                                 warnings.add(
-                                        "There has been no good backup since %s."
+                                        "No backup has succeeded since %s."
                                                 .formatted(since.truncatedTo(ChronoUnit.SECONDS))));
         return warnings;
     }
@@ -91,7 +91,7 @@ final class Warnings {
                 .orElse(
                         CLOCK
                                 + jump.why()
-                                + ": dates go on without it until it is set right or confirmed.");
+                                + ": cluster time ignores it until it is corrected or confirmed.");
     }
 
     /** By the states of the nodes: what the group itself sees may change with each heartbeat. */
@@ -114,7 +114,7 @@ final class Warnings {
     }
 
     private static String left(Tolerance tolerance) {
-        return "%d of %d votes are there: the cluster survives %s."
+        return "%d of %d votes are available: the cluster survives %s."
                 .formatted(
                         tolerance.reached(),
                         tolerance.votes().size(),
@@ -124,7 +124,7 @@ final class Warnings {
     }
 
     private static String zone(Tolerance tolerance, String zone) {
-        return "%d of %d votes are in zone '%s': its loss stops the management."
+        return "%d of %d votes are in zone '%s': losing that zone loses quorum."
                 .formatted(tolerance.in(zone), tolerance.votes().size(), zone);
     }
 

@@ -124,7 +124,7 @@ public final class ElasticController implements Controller {
         all.bastions().forEach(draft::delete);
         all.members().stream().limit(MOST_AT_ONCE).forEach(draft::delete);
         if (all.members().size() > MOST_AT_ONCE) {
-            return Plan.of(draft, "some instances go").lookingAgain(SOON);
+            return Plan.of(draft, "deleting instances").lookingAgain(SOON);
         }
         situation
                 .glance()

@@ -91,11 +91,11 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
 
     private String progress() {
         int canary = spec.rollout().canary();
-        return "%d of %d instances are new%s."
+        return "%d of %d instances are updated%s."
                 .formatted(
                         renewed(),
                         size,
-                        canary > 0 && renewed() >= canary ? "; the others wait" : "");
+                        canary > 0 && renewed() >= canary ? "; the rollout is paused" : "");
     }
 
     /** What the first instance in trouble says. */

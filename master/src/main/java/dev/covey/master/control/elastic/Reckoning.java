@@ -323,7 +323,7 @@ final class Reckoning {
             event(
                     Severity.NOTICE,
                     "rollout_done",
-                    "All instances of '%s' are new.".formatted(cluster.name()));
+                    "All instances of '%s' are updated.".formatted(cluster.name()));
         }
         boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
         if (bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
@@ -333,7 +333,7 @@ final class Reckoning {
                     "'%s' is %s. %s"
                             .formatted(
                                     cluster.name(),
-                                    bad ? "degraded" : "in order",
+                                    bad ? "degraded" : "healthy",
                                     after.status().why())
                             .strip());
         }

@@ -208,7 +208,7 @@ public final class InstancesController implements Controller {
         if (before.filter(node -> !node.isEmpty() && !node.equals(now.node())).isPresent()) {
             boolean lost = now.why().isEmpty();
             String text =
-                    "Instance '%s' is started on another worker%s"
+                    "Instance '%s' was rescheduled to another worker%s"
                             .formatted(
                                     instance.name(),
                                     lost ? ": its own stopped responding." : ". " + now.why());
@@ -222,7 +222,7 @@ public final class InstancesController implements Controller {
                 now.state() == State.FAILED
                         && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();
         if (failed) {
-            String text = "Instance '%s' does not run. %s".formatted(instance.name(), now.why());
+            String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
             String subject = instance.key().toString();
             situation.event(
                     draft,

@@ -148,12 +148,12 @@ record Whereabouts(
             return "Its worker is drained.";
         }
         if (failures.isOver(instance.id(), node, neverStarted(instance.id(), node))) {
-            return "It did not run on its worker.";
+            return "It kept failing on its worker.";
         }
         String wished = need.wish().prefer();
         boolean better = !wished.isEmpty() && !wished.equals(node);
         return better && placer.scheduler().hasPreferred(need)
-                ? "The worker that it prefers can take it again."
+                ? "Its preferred worker is available again."
                 : "";
     }
 

@@ -49,19 +49,19 @@ final class Abandonment {
                         .toList();
         inbounds.stream().limit(MOST_INBOUNDS).forEach(draft::delete);
         if (inbounds.size() > MOST_INBOUNDS) {
-            return Plan.of(draft, node.name() + " never came").lookingAgain(Duration.ZERO);
+            return Plan.of(draft, node.name() + " never connected").lookingAgain(Duration.ZERO);
         }
         draft.delete(node);
         situation.resources().list(Type.JOIN_STRING).stream()
                 .filter(s -> s.status().filter(u -> u.usedBy().contains(node.id())).isPresent())
                 .forEach(s -> draft.status(s.key(), s.status().orElseThrow().without(node.id())));
         String text =
-                ("Node '%s' was let in and not heard from within %d minutes, so it was taken off"
-                                + " the list. Repeat its join.")
+                ("Node '%s' was admitted but did not connect within %d minutes, so it was removed."
+                                + " Join it again.")
                         .formatted(node.name(), WITHIN.toMinutes());
         situation.event(
                 draft,
                 new EventSpec(Severity.WARNING, "node_abandoned", node.key().toString(), text));
-        return Plan.of(draft, node.name() + " never came");
+        return Plan.of(draft, node.name() + " never connected");
     }
 }

@@ -150,8 +150,8 @@ public final class MembershipController implements Controller {
     private String waiting(String node) {
         return inGroup.test(node)
                 ? "Its agent has not been heard from yet."
-                : ("It was let in and has not been heard from yet; after %d minutes it is taken off"
-                                + " the list.")
+                : ("The node was admitted but has not connected yet. It is removed after %d"
+                                + " minutes.")
                         .formatted(Abandonment.WITHIN.toMinutes());
     }
 
@@ -175,7 +175,7 @@ public final class MembershipController implements Controller {
                                                 + shown(ahead.get().abs())
                                                 + " "
                                                 + direction
-                                                + " cluster time. Dates do not follow it."));
+                                                + " cluster time. Expiry dates are not affected."));
     }
 
     private static Optional<String> clockWarning(NodeStatus status) {

@@ -51,9 +51,8 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
                     "the code was mailed to "
                             + settings().map(m -> String.join(", ", m.to())).orElse("nobody");
             case News.Failed failed ->
-                    "The code could not be mailed; root reads it on the active master with 'covey"
-                            + " operation show --code %s'. %s"
-                                    .formatted(operation.name(), failed.problem().message());
+                    "The code could not be mailed. Run 'covey operation show --code %s' as root on the active master to read it. %s"
+                            .formatted(operation.name(), failed.problem().message());
         };
     }
 
@@ -115,7 +114,7 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
         return new Letter(
                 "code-" + operation.id(),
                 operation.meta().createdAt(),
-                "Covey: the code to move the management of '%s'".formatted(name),
+                "Covey: confirmation code to change the active master of '%s'".formatted(name),
                 text,
                 Optional.of(new Code(operation.key().specRow(), code.code())));
     }

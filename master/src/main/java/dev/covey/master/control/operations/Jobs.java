@@ -41,6 +41,7 @@ public final class Jobs {
     private static ProblemException unknown(String type) {
         return new ProblemException(
                 new Problem.Conflict(
-                        "unknown_type", "This version cannot carry out '" + type + "'."));
+                        "unknown_type",
+                        "This version does not support the operation '" + type + "'."));
     }
 }

@@ -116,7 +116,7 @@ public final class OperationsController implements Controller {
             return write(operation, course.ended(State.CANCELLED, "cancelled"), situation);
         }
         if (job.isEmpty()) {
-            String why = "This version cannot carry out '" + spec.type() + "'.";
+            String why = "This version does not support the operation '" + spec.type() + "'.";
             return write(operation, course.ended(State.FAILED, why), situation);
         }
         return spec.awaitsCode()
@@ -139,8 +139,8 @@ public final class OperationsController implements Controller {
         if (!code.isOpen(situation.time())) {
             String why =
                     code.triesLeft() == 0
-                            ? "A wrong code was given too often."
-                            : "The code was not given in time.";
+                            ? "Too many wrong codes were entered."
+                            : "The code was not entered in time.";
             return write(operation, course.ended(State.CANCELLED, why), situation);
         }
         Duration left = Duration.between(situation.time(), code.until()).plusMillis(1);
@@ -217,8 +217,8 @@ public final class OperationsController implements Controller {
                         operation,
                         course.ended(
                                 State.FAILED,
-                                "The active master changed while it ran, and it cannot be taken"
-                                        + " over. Retry it."),
+                                "The active master changed, and this operation cannot be resumed."
+                                        + " Retry it."),
                         situation);
     }
 

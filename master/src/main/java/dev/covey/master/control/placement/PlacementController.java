@@ -106,7 +106,7 @@ public final class PlacementController implements Controller {
             Draft draft,
             Resource<InboundSpec, InboundStatus> inbound,
             InboundStatus now) {
-        String text = "Inbound '%s' does not serve: %s".formatted(inbound.name(), now.why());
+        String text = "Inbound '%s' is not serving: %s".formatted(inbound.name(), now.why());
         situation.event(
                 draft,
                 new EventSpec(Severity.WARNING, "inbound_failed", inbound.key().toString(), text));

@@ -99,7 +99,7 @@ public final class PruningController implements Controller {
                 TIMED.containsKey(kind)
                         ? oldRows(kind, situation, draft)
                         : over(kind, situation, draft);
-        String why = "%d %s are over".formatted(gone, kind.plural());
+        String why = "%d %s expired".formatted(gone, kind.plural());
         return gone < MOST_AT_ONCE
                 ? Plan.of(draft, why).lookingAgain(OFTEN)
                 : Plan.of(draft, why).lookingAgain(Duration.ofMillis(50));

@@ -79,7 +79,7 @@ public final class WebhookController implements Controller {
         if (settings.isEmpty()) {
             return row.isEmpty()
                     ? Plan.NOTHING
-                    : Plan.of(situation.draft().delete(ROW), "events are told no longer");
+                    : Plan.of(situation.draft().delete(ROW), "the webhook is disabled");
         }
         return row.map(r -> Json.read(r.value(), Progress.class))
                 .map(
@@ -87,7 +87,7 @@ public final class WebhookController implements Controller {
                                 progress.isUnderWay()
                                         ? goOn(progress, situation)
                                         : next(progress, settings.get().severity(), situation))
-                .orElseGet(() -> write(begun(situation), situation, "events are told"));
+                .orElseGet(() -> write(begun(situation), situation, "the webhook is enabled"));
     }
 
     /** From the newest event there is. */
@@ -114,14 +114,14 @@ public final class WebhookController implements Controller {
             return Plan.later(Duration.between(situation.time(), due).plusMillis(1));
         }
         Progress telling = progress.telling(event.get().key().specRow(), situation.epoch());
-        return write(telling, situation, "an event is to be told")
+        return write(telling, situation, "delivering an event")
                 .with(new WebhookEffect(ROW, Message.of(event.get())));
     }
 
     private static Plan goOn(Progress progress, Situation situation) {
         for (News news : situation.news()) {
             if (news instanceof News.Done) {
-                return passed(progress, situation, "an event was told");
+                return passed(progress, situation, "an event was delivered");
             }
             if (news instanceof News.Failed(var _, var problem)) {
                 return failed(progress, problem.message(), situation);
@@ -134,14 +134,14 @@ public final class WebhookController implements Controller {
                         .flatMap(row -> new Resources(situation.glance()).get(Type.EVENT, row.id()))
                         .map(event -> new WebhookEffect(ROW, Message.of(event)));
         if (message.isEmpty()) {
-            return passed(progress, situation, "an event is kept no longer");
+            return passed(progress, situation, "an event was pruned before delivery");
         }
         return progress.epoch().equals(situation.epoch())
                 ? Plan.NOTHING.with(message.get())
                 : write(
                                 progress.telling(progress.telling(), situation.epoch()),
                                 situation,
-                                "an event is told again: whether it was is not known")
+                                "redelivering an event with an unknown outcome")
                         .with(message.get());
     }
 
@@ -160,7 +160,7 @@ public final class WebhookController implements Controller {
             String text = "Cannot deliver an event to the webhook. " + why;
             situation.event(draft, new EventSpec(Severity.WARNING, FAILED, "", text));
         }
-        return Plan.of(draft, "an event could not be told")
+        return Plan.of(draft, "an event could not be delivered")
                 .lookingAgain(Duration.between(situation.time(), next.notBefore()));
     }
 

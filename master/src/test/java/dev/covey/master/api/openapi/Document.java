@@ -4,15 +4,10 @@ import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Doc;
 import dev.covey.master.api.door.Endpoint;
 import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.Problems;
 import dev.covey.model.json.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ArrayNode;
@@ -24,25 +19,16 @@ public final class Document {
     private static final Pattern VARIABLE = Pattern.compile("\\{([A-Za-z]+)}");
     private static final String NAMED = "/v1/clusters/{name}/{id}";
 
-    private Document() {}
+    private final RecordSchemas schemas = new RecordSchemas();
 
-    /** Returns the endpoint that serves the document of the others and of itself. */
-    public static Endpoint endpoint(List<Endpoint> others) {
-        List<Endpoint> all = new ArrayList<>(others);
-        byte[][] written = new byte[1][];
-        Endpoint self =
-                Endpoint.reads(
-                        "/v1/openapi.json",
-                        Access.PUBLIC,
-                        Doc.reads("system", "Returns this OpenAPI document.", "application/json"),
-                        call -> Response.of(200, "application/json", written[0]));
-        all.add(self);
-        written[0] = Json.bytes(of(all));
-        return self;
-    }
+    private Document() {}
 
     /** The document of some endpoints. */
     public static ObjectNode of(List<Endpoint> endpoints) {
+        return new Document().build(endpoints);
+    }
+
+    private ObjectNode build(List<Endpoint> endpoints) {
         ObjectNode document = Json.object();
         document.put("openapi", "3.1.0");
         document.putObject("info")
@@ -63,7 +49,7 @@ public final class Document {
                 .filter(e -> e.route().template().startsWith(Endpoint.SELF))
                 .forEach(e -> path(paths, e, named(e.route().template()), "Named"));
         ObjectNode components = document.putObject("components");
-        components.set("schemas", schemas());
+        components.set("schemas", schemas.all());
         ObjectNode schemes = components.putObject("securitySchemes");
         schemes.putObject("token").put("type", "http").put("scheme", "bearer");
         schemes.putObject("session")
@@ -78,7 +64,7 @@ public final class Document {
         return NAMED + template.substring(Endpoint.SELF.length());
     }
 
-    private static void path(ObjectNode paths, Endpoint endpoint, String template, String suffix) {
+    private void path(ObjectNode paths, Endpoint endpoint, String template, String suffix) {
         ObjectNode path =
                 paths.has(template) ? (ObjectNode) paths.get(template) : paths.putObject(template);
         Method method = endpoint.route().method();
@@ -100,7 +86,7 @@ public final class Document {
         }
         operation.put("x-covey-access", endpoint.access().name().toLowerCase(Locale.ROOT));
         parameters(operation.putArray("parameters"), endpoint, template);
-        if (!doc.request().isEmpty()) {
+        if (!doc.request().mediaType().isEmpty()) {
             ObjectNode body = operation.putObject("requestBody").put("required", true);
             content(body, doc.request());
         }
@@ -130,7 +116,7 @@ public final class Document {
             parameter(parameters, variables.group(1), "path", "string").put("required", true);
         }
         Method method = endpoint.route().method();
-        if (endpoint.doc().response().endsWith("List") && method == Method.GET) {
+        if (endpoint.doc().response().list() && method == Method.GET) {
             parameter(parameters, "limit", "query", "integer");
             parameter(parameters, "continue", "query", "string");
             parameter(parameters, "q", "query", "string");
@@ -155,36 +141,25 @@ public final class Document {
         return parameter;
     }
 
-    private static void answers(ObjectNode answers, Doc doc) {
+    private void answers(ObjectNode answers, Doc doc) {
         ObjectNode good =
                 answers.putObject(String.valueOf(doc.status())).put("description", "Done.");
-        if (!doc.response().isEmpty()) {
+        if (!doc.response().mediaType().isEmpty()) {
             content(good, doc.response());
         }
         ObjectNode refused = answers.putObject("default").put("description", "Refused.");
         refused.putObject("content")
                 .putObject("application/problem+json")
-                .putObject("schema")
-                .put("$ref", "#/components/schemas/Problem");
+                .set("schema", schemas.reference(Problems.ProblemView.class, false));
     }
 
-    /** A schema's name stands for JSON; anything with a slash is a media type. */
-    private static void content(ObjectNode node, String what) {
-        ObjectNode content = node.putObject("content");
-        if (what.indexOf('/') >= 0) {
-            content.putObject(what.split(";", 2)[0]).putObject("schema").put("type", "string");
-        } else {
-            content.putObject("application/json")
-                    .putObject("schema")
-                    .put("$ref", "#/components/schemas/" + what);
-        }
-    }
-
-    private static ObjectNode schemas() {
-        try (InputStream in = Document.class.getResourceAsStream("schemas.json")) {
-            return (ObjectNode) Json.readTree(Objects.requireNonNull(in).readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private void content(ObjectNode node, Doc.Payload payload) {
+        node.putObject("content")
+                .putObject(payload.mediaType().split(";", 2)[0])
+                .set(
+                        "schema",
+                        payload.type()
+                                .map(type -> schemas.reference(type, payload.list()))
+                                .orElse(Json.object().put("type", "string")));
     }
 }

@@ -148,7 +148,7 @@ class ClusterControllerTest {
         }
         bench.pass(Duration.ofSeconds(6));
         assertThat(status().warnings())
-                .containsExactly("2 of 3 votes are in zone 'a': its loss stops the management.");
+                .containsExactly("2 of 3 votes are in zone 'a': losing that zone loses quorum.");
 
         zone("m2", "c");
         bench.settle();
@@ -156,7 +156,8 @@ class ClusterControllerTest {
 
         node("m2", NodeStatus.State.LOST);
         assertThat(status().warnings())
-                .containsExactly("2 of 3 votes are there: the cluster survives no further loss.");
+                .containsExactly(
+                        "2 of 3 votes are available: the cluster survives no further loss.");
     }
 
     private void zone(String node, String zone) {
@@ -214,7 +215,7 @@ class ClusterControllerTest {
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().warnings())
                 .contains(
-                        "There has been no good backup since %s."
+                        "No backup has succeeded since %s."
                                 .formatted(since.truncatedTo(ChronoUnit.SECONDS)));
     }
 

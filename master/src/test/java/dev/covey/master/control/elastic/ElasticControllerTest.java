@@ -76,7 +76,7 @@ final class ElasticControllerTest {
         web.change("two", Rollout.LAZY);
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
-        assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are new.");
+        assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are updated.");
         web.bench.seed.commit(new Draft(web.bench.store.view()).delete(web.instances().getFirst()));
         web.pass(60);
         assertThat(web.running("two")).isEqualTo(1);
@@ -104,7 +104,7 @@ final class ElasticControllerTest {
         assertThat(web.running("two")).isEqualTo(1);
         assertThat(web.running("one")).isEqualTo(3);
         assertThat(web.state().status().why())
-                .isEqualTo("1 of 4 instances are new; the others wait.");
+                .isEqualTo("1 of 4 instances are updated; the rollout is paused.");
         web.resize(7);
         web.pass(30, () -> assertThat(web.running("two")).isEqualTo(1));
         assertThat(web.running("one")).isEqualTo(6);

@@ -219,14 +219,14 @@ class OperationsControllerTest {
         startWithCode();
         bench.pass(Duration.ofSeconds(101));
         assertThat(status().state()).isEqualTo(State.CANCELLED);
-        assertThat(status().result()).contains("not given in time");
+        assertThat(status().result()).contains("not entered in time");
 
         bench.seed.delete(Type.OPERATION, "o");
         startWithCode();
         for (int i = 0; i < Confirmation.TRIES; i++) {
             tried(false);
         }
-        assertThat(status().result()).contains("wrong code was given too often");
+        assertThat(status().result()).contains("Too many wrong codes");
         assertThat(bench.started).isEmpty();
     }
 

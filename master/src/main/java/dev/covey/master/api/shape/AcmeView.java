@@ -1,0 +1,25 @@
+package dev.covey.master.api.shape;
+
+import dev.covey.master.acme.record.OrderRecord;
+import dev.covey.model.AcmeSettings;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster's ACME settings and certificate as the API returns them. */
+public record AcmeView(
+        String directory,
+        String email,
+        List<String> names,
+        Optional<Instant> expiresAt,
+        String problem) {
+    /** Combines the settings with the results of past orders. */
+    public static AcmeView of(AcmeSettings settings, OrderRecord orders) {
+        return new AcmeView(
+                settings.directory(),
+                settings.email(),
+                orders.names(),
+                orders.held().map(held -> held.certificate().getNotAfter().toInstant()),
+                orders.attempts().failure().orElse(""));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.covey.master.api.shape;
+
+import dev.covey.master.api.read.Reading;
+import dev.covey.master.telemetry.Telemetry;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The store revision and live state from which one response builds its views. For one thread. */
+public final class ViewContext {
+    /** Builds the view of any resource. */
+    public interface Factory {
+        /** Returns the record that the API serializes. */
+        Record view(Resource<?, ?> resource, ViewContext context);
+    }
+
+    private final Resources resources;
+    private final Live live;
+    private final Supplier<QuorumState> quorumSource;
+    private @Nullable QuorumState quorum;
+    private @Nullable Set<Long> onlineUsers;
+
+    /** Creates a context for a revision that a quorum has confirmed. */
+    public ViewContext(Resources resources, Live live) {
+        this(resources, live, () -> new QuorumState(live.quorum().view(), true));
+    }
+
+    /** Creates a context for a read; an unconfirmed one shows no active master. */
+    public ViewContext(Reading reading, Live live) {
+        this(
+                reading.resources(),
+                live,
+                () -> new QuorumState(live.quorum().view(), reading.confirmed()));
+    }
+
+    /** Creates a context that asks for the quorum's state at most once. */
+    public ViewContext(Resources resources, Live live, Supplier<QuorumState> quorumSource) {
+        this.resources = resources;
+        this.live = live;
+        this.quorumSource = quorumSource;
+    }
+
+    /** Returns the view of any resource. */
+    public Record of(Resource<?, ?> resource) {
+        return live.views().view(resource, this);
+    }
+
+    /** Returns the name of a resource; empty if the id is empty or unknown. */
+    public String name(Type<?, ?> type, String id) {
+        return id.isEmpty() ? "" : resources.get(type, id).map(Resource::name).orElse("");
+    }
+
+    public Resources resources() {
+        return resources;
+    }
+
+    public Telemetry metrics() {
+        return live.telemetry();
+    }
+
+    public String caDigest() {
+        return live.caDigest().get();
+    }
+
+    public QuorumState quorum() {
+        if (quorum == null) {
+            quorum = quorumSource.get();
+        }
+        return quorum;
+    }
+
+    /** Returns the numbers of the users who have a connection. */
+    public Set<Long> onlineUsers() {
+        if (onlineUsers == null) {
+            onlineUsers = metrics().online();
+        }
+        return onlineUsers;
+    }
+}
