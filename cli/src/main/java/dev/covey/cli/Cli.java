@@ -167,7 +167,7 @@ public final class Cli {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException("is not the name of a file");
+            throw new TypeConversionException("is not a valid file name");
         }
     }
 
@@ -199,7 +199,7 @@ public final class Cli {
                 e.getSuggestions().stream()
                         .limit(MOST_SUGGESTIONS)
                         .collect(Collectors.joining(", "));
-        return "Expected no '%s' here%s"
+        return "Unexpected argument '%s'%s"
                 .formatted(
                         String.join(" ", e.getUnmatched()),
                         near.isEmpty() ? "" : "; did you mean: " + near);

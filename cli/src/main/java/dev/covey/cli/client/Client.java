@@ -80,8 +80,7 @@ public final class Client {
         if (!below) {
             throw new Refusal(
                     ExitCode.USAGE,
-                    "Expected no --cluster with this command: administrators, tokens and the audit"
-                            + " list are kept by each cluster itself. Ask it with --server.");
+                    "Expected no --cluster with this command: each cluster keeps its own administrators, tokens and audit log. Use --server to connect to it directly.");
         }
         return cluster + path.substring(SELF.length());
     }
@@ -274,12 +273,12 @@ public final class Client {
         if (mayBeDone) {
             return new Refusal(
                     ExitCode.UNKNOWN,
-                    "Expected %s to answer, but the connection ended: %s. It may have been done: look at its list, or at 'covey operations', before you repeat it."
+                    "Expected %s to answer, but the connection closed: %s. The change may have been applied: check the resource or 'covey operations' before you retry."
                             .formatted(target.server(), e.getMessage()));
         }
         return new Refusal(
                 ExitCode.UNAVAILABLE,
-                "Expected to reach %s, but it failed: %s. Is the master running, and the address right?"
+                "Expected to reach %s, but it failed: %s. Check the address and that the master is running."
                         .formatted(target.server(), e.getMessage()));
     }
 }

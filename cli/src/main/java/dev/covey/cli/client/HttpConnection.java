@@ -77,7 +77,7 @@ final class HttpConnection implements AutoCloseable {
                     Optional.ofNullable(stale).map(Header::getValue),
                     body(response));
         } catch (HttpException e) {
-            throw new IOException("the answer is not HTTP", e);
+            throw new IOException("the response is not HTTP", e);
         }
     }
 

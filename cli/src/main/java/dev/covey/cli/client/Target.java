@@ -121,9 +121,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
         if (Files.exists(dataDirectory.resolve("node.json"))) {
             return new Refusal(
                     ExitCode.UNAVAILABLE,
-                    "Expected a master to talk to, but this node is no master or does not run."
-                            + " Run the command on a master, or use 'covey login'. 'covey status'"
-                            + " and 'covey doctor' work here.");
+                    "Expected a master to talk to, but this node is not a master or is not running. Run the command on a master, or use 'covey login'. 'covey status' and 'covey doctor' work here.");
         }
         return new Refusal(
                 ExitCode.UNAVAILABLE,

@@ -36,7 +36,7 @@ public final class UnixSocket extends Socket {
         try {
             channel.configureBlocking(false);
             if (!channel.connect(UnixDomainSocketAddress.of(path))) {
-                throw new IOException(path + " accepts no connection now");
+                throw new IOException(path + " is not accepting connections");
             }
             return new UnixSocket(channel, timeoutMillis);
         } catch (IOException e) {

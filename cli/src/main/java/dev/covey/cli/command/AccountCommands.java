@@ -44,7 +44,7 @@ public final class AccountCommands {
                                 names = "--role",
                                 paramLabel = "ROLE",
                                 defaultValue = "admin",
-                                description = "admin (default) or viewer.")
+                                description = "Role: admin (default) or viewer.")
                         String role) {
             var made = connection.client().post(ALL, Api.body("name", name, "role", role)).json();
             password(connection, made, name);
@@ -67,7 +67,7 @@ public final class AccountCommands {
             }
             connection
                     .output()
-                    .note("The password of '" + name + "', to be changed at first login:");
+                    .note("Password for '" + name + "' (must be changed at first login):");
             connection.output().value(Cells.text(made.path("password")));
         }
 
@@ -79,7 +79,7 @@ public final class AccountCommands {
                         String name) {
             confirm.ask("Delete administrator '" + name + "'");
             connection.client().delete(ALL + "/" + dev.covey.cli.client.Client.part(name));
-            connection.output().gone(name, "Administrator '" + name + "' is gone.");
+            connection.output().gone(name, "Administrator '" + name + "' deleted.");
         }
     }
 
@@ -116,7 +116,7 @@ public final class AccountCommands {
                                 names = "--role",
                                 paramLabel = "ROLE",
                                 required = true,
-                                description = "admin or viewer.")
+                                description = "Role: admin or viewer.")
                         String role,
                 @Option(
                                 names = "--expires",
@@ -143,7 +143,7 @@ public final class AccountCommands {
                 @Parameters(paramLabel = "TOKEN", description = "The token's name.") String name) {
             confirm.ask("Delete token '" + name + "'");
             connection.client().delete(ALL + "/" + dev.covey.cli.client.Client.part(name));
-            connection.output().gone(name, "Token '" + name + "' is gone.");
+            connection.output().gone(name, "Token '" + name + "' deleted.");
         }
     }
 

@@ -21,7 +21,7 @@ public final class AddressCommands {
     private static final String BALANCER = "balancer";
     private static final String DNS_ZONE = "dns-zone";
     private static final String NOTHING =
-            "Expected --virtual-ip, --dns-name, --dns-zone or --balancer, but none is.";
+            "Expected --virtual-ip, --dns-name, --dns-zone or --balancer, but none was given.";
 
     @Command(name = "show", description = "Shows the stable addresses and their status.")
     void show(@Mixin Connection connection) {
@@ -29,7 +29,7 @@ public final class AddressCommands {
         if (address.isMissingNode()) {
             throw new Refusal(
                     ExitCode.NOT_FOUND,
-                    "The cluster has only its masters' addresses. See 'covey address set --help'.");
+                    "The cluster has no stable address. See 'covey address set --help'.");
         }
         connection.output().show(address);
     }
@@ -98,7 +98,7 @@ public final class AddressCommands {
         @Option(
                 names = "--dns-zone",
                 paramLabel = "NAME",
-                description = "A DNS zone that every master answers for.")
+                description = "DNS zone for the masters to serve.")
         @Nullable String dnsZone;
 
         @Option(

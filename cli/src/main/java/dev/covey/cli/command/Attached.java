@@ -41,7 +41,7 @@ final class Attached {
         } catch (IOException e) {
             throw new Refusal(
                     ExitCode.FAILED,
-                    "Expected to have the terminal for a while, but: %s. Run it in a pipe."
+                    "Expected to control the terminal, but it failed: %s. Run the command in a pipe."
                             .formatted(e.getMessage()));
         }
     }

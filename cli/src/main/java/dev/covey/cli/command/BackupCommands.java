@@ -44,7 +44,7 @@ public final class BackupCommands {
                             names = "--to",
                             paramLabel = "PLACE",
                             description =
-                                    "A directory of the active master, or s3://BUCKET/PREFIX.")
+                                    "Destination: a directory on the active master, or s3://BUCKET/PREFIX.")
                     @Nullable String to,
             @Option(
                             names = "--every",

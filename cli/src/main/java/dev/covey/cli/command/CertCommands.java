@@ -66,7 +66,7 @@ public final class CertCommands {
     void acme(@Mixin Connection connection, @Mixin Acme acme) {
         if (acme.off) {
             connection.client().delete(Api.of(ALL) + "/acme");
-            connection.output().gone("acme", "Masters show the cluster's own certificate again.");
+            connection.output().gone("acme", "Masters now use the cluster's own certificate.");
             return;
         }
         if (!acme.agree) {
@@ -114,7 +114,7 @@ public final class CertCommands {
             @Mixin Follow follow,
             @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node's name or id.")
                     @Nullable String node,
-            @Option(names = "--all", description = "All nodes.") boolean all,
+            @Option(names = "--all", description = "Rotate the certificates of all nodes.") boolean all,
             @Option(
                             names = "--ca",
                             description =

@@ -51,8 +51,7 @@ final class CloudLogin {
             names = "--secret-file",
             paramLabel = "FILE",
             description =
-                    "The password or the credential's secret, - for standard input; default:"
-                            + " $OS_PASSWORD, or $OS_APPLICATION_CREDENTIAL_SECRET.")
+                    "File with the password or credential secret, or - for standard input. Alternatively, set OS_PASSWORD or OS_APPLICATION_CREDENTIAL_SECRET.")
     @Nullable Path secret;
 
     @Option(

@@ -286,7 +286,7 @@ public final class ClusterCommands {
         if (connection.client().get(of).json().has("elastic")) {
             confirm.ask("Delete cluster '" + cluster + "' with its instances and their disks");
             connection.client().delete(path);
-            connection.output().gone(cluster, "Cluster '%s' is deleted.".formatted(cluster));
+            connection.output().gone(cluster, "Cluster '%s' deleted.".formatted(cluster));
             return;
         }
         confirm.ask("Unlink cluster '" + cluster + "', which keeps running");
@@ -324,8 +324,7 @@ public final class ClusterCommands {
                             names = "--election-timeout",
                             paramLabel = "TIME",
                             description =
-                                    "How long the active master may be silent before another takes"
-                                            + " over: up to 30s (default 2s).")
+                                    "How long the active master can be unresponsive before another takes over, up to 30s. Defaults to 2s.")
                     @Nullable String electionTimeout) {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);

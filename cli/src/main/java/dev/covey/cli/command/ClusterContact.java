@@ -33,10 +33,9 @@ final class ClusterContact {
             names = "--token-file",
             paramLabel = "FILE",
             description =
-                    "An API token made there, in the first line of a file; - is standard input"
-                            + " (default: what "
+                    "File with an API token of the other cluster on its first line, or - for standard input. Alternatively, set "
                             + VARIABLE
-                            + " holds).")
+                            + ".")
     @Nullable Path token;
 
     @Option(
@@ -55,8 +54,7 @@ final class ClusterContact {
                                                 "Expected a token of the other cluster in"
                                                         + " --token-file or "
                                                         + VARIABLE
-                                                        + ". Make one there with 'covey token"
-                                                        + " create'."));
+                                                        + ". Create one there with 'covey token create'."));
         ObjectNode body = Api.body("name", name);
         ObjectNode link = body.putObject("link");
         link.put("address", addresses.getFirst());

@@ -22,7 +22,7 @@ public final class CompletionCommand implements Runnable {
 
     @Spec @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "bash (default), zsh or fish.")
+    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "Shell: bash (default), zsh or fish.")
     String shell = "bash";
 
     @Override
@@ -50,7 +50,7 @@ public final class CompletionCommand implements Runnable {
             @Parameters(
                             paramLabel = "WORD",
                             arity = "0..*",
-                            description = "The words so far, the last one unfinished.")
+                            description = "Words typed so far. The last one is incomplete.")
                     @Nullable List<String> words) {
         CommandSpec own = Objects.requireNonNull(spec);
         PrintWriter out = own.commandLine().getOut();

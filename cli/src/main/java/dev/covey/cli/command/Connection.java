@@ -26,7 +26,7 @@ public final class Connection {
             names = "--data-dir",
             paramLabel = "DIR",
             defaultValue = "${env:COVEY_DATA_DIR:-" + DATA_DIR + "}",
-            description = "Data directory of the node on this machine (default: ${DEFAULT-VALUE}).")
+            description = "Data directory of the local node. Defaults to ${DEFAULT-VALUE}.")
     Path dataDirectory = Path.of(DATA_DIR);
 
     @Option(

@@ -61,7 +61,7 @@ public final class DomainCommands {
                             paramLabel = "FILE",
                             description = "Certificate chain in PEM format.")
                     @Nullable Path certificate,
-            @Option(names = "--key", paramLabel = "FILE", description = "The certificate's key.")
+            @Option(names = "--key", paramLabel = "FILE", description = "File with the certificate's private key.")
                     @Nullable Path key,
             @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
                     boolean agree,
@@ -110,10 +110,10 @@ public final class DomainCommands {
                             paramLabel = "CLUSTER",
                             description = "The cluster's name or id.")
                     String cluster,
-            @Parameters(index = "1", paramLabel = "DOMAIN", description = "The name.")
+            @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name to remove.")
                     String domain) {
-        confirm.ask("Remove domain '" + domain + "' with its certificate");
+        confirm.ask("Remove domain '" + domain + "' and its certificate");
         connection.client().delete(all(connection, cluster) + "/" + Client.part(domain));
-        connection.output().gone(domain, "Domain '" + domain + "' is gone.");
+        connection.output().gone(domain, "Domain '" + domain + "' removed.");
     }
 }

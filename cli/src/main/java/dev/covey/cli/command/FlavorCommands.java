@@ -68,7 +68,7 @@ public final class FlavorCommands {
                 .output()
                 .done(
                         connection.client().post(Api.of(ALL), body).json(),
-                        "Flavor '" + name + "' is there.");
+                        "Flavor '" + name + "' created.");
     }
 
     @Command(name = "room", description = "Shows how many more instances of a flavor would fit.")
@@ -83,7 +83,7 @@ public final class FlavorCommands {
                         room,
                         "There is room for "
                                 + room.path("instances").asInt()
-                                + " more with '"
+                                + " more with flavor '"
                                 + name
                                 + "'.");
     }
@@ -96,6 +96,6 @@ public final class FlavorCommands {
                     String name) {
         confirm.ask("Delete flavor '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Flavor '" + name + "' is gone.");
+        connection.output().gone(name, "Flavor '" + name + "' deleted.");
     }
 }

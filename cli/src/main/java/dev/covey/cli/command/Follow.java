@@ -37,7 +37,7 @@ final class Follow {
         if (!state.equals("Succeeded")) {
             throw new Refusal(
                     ExitCode.FAILED,
-                    "%s: %s 'covey operation retry %s' tries again."
+                    "%s: %s To try again, run 'covey operation retry %s'."
                             .formatted(state, Cells.text(status.path("result")), id));
         }
     }

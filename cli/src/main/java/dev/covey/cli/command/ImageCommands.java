@@ -53,7 +53,7 @@ public final class ImageCommands {
             @Mixin Connection connection,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
-            @Parameters(index = "1", paramLabel = "FILE", description = "The tar file.")
+            @Parameters(index = "1", paramLabel = "FILE", description = "Tar file to import.")
                     Path path) {
         ImageFile file = new ImageFile(path);
         String layout = file.layout();
@@ -131,6 +131,6 @@ public final class ImageCommands {
                     String name) {
         confirm.ask("Delete image '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Image '" + name + "' is gone.");
+        connection.output().gone(name, "Image '" + name + "' deleted.");
     }
 }

@@ -67,7 +67,7 @@ record ImageFile(Path path) {
                     break;
                 }
                 if (!text(header, BLOCK / 2 + 1, 5).equals("ustar")) {
-                    throw unread("it is no tar file. If it is packed, unpack it first");
+                    throw unread("it is not a tar file. If it is compressed, decompress it first");
                 }
                 any = true;
                 if (OF_ARCHIVES.contains(text(header, 0, NAME_LENGTH))) {

@@ -72,7 +72,7 @@ public final class InboundCommands {
                             names = "--node",
                             paramLabel = "NODE",
                             required = true,
-                            description = "The worker.")
+                            description = "Worker to run the inbound on.")
                     String node,
             @Option(
                             names = "--masquerade",
@@ -201,7 +201,7 @@ public final class InboundCommands {
         }
         confirm.ask("Delete inbound '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Inbound '" + name + "' is gone.");
+        connection.output().gone(name, "Inbound '" + name + "' deleted.");
     }
 
     private static String forced(boolean force) {

@@ -177,7 +177,7 @@ public final class InstanceCommands {
                 .put("inside", Integer.parseInt(text.substring(colon + 1)));
     }
 
-    @Command(name = "start", description = "Starts an instance that was stopped.")
+    @Command(name = "start", description = "Starts a stopped instance.")
     void start(
             @Mixin Connection connection,
             @Mixin Patience patience,
@@ -211,7 +211,7 @@ public final class InstanceCommands {
                 connection.client().patch(Api.of(ALL, name), Api.body("labels", labels)).json();
         connection
                 .output()
-                .done(changed, "Instance '%s' %s.".formatted(name, off ? "may go" : "stays"));
+                .done(changed, "Instance '%s' %s.".formatted(name, off ? "is no longer protected" : "stays"));
     }
 
     @Command(name = "restart", description = "Restarts an instance.")
@@ -297,7 +297,7 @@ public final class InstanceCommands {
                             clock,
                             ALL,
                             item -> item.path("id").asString("").equals(id) && isOver(item, wanted),
-                            "Expected instance '%s' to be %s, but it takes longer. See 'covey instance list'."
+                            "Timed out waiting for instance '%s' to be %s. See 'covey instance list'."
                                     .formatted(name, wanted.toLowerCase(java.util.Locale.ROOT)));
         }
         String state = now.at(STATE).asString("");
@@ -344,7 +344,7 @@ public final class InstanceCommands {
         String text =
                 worker.isEmpty()
                         ? why
-                        : "It is on '%s', which had the most to spare when it was placed%s %s"
+                        : "The instance is on '%s', which had the most free capacity when it was scheduled%s %s"
                                 .formatted(worker, stays(instance), why)
                                 .strip();
         connection.output().done(instance, text);
@@ -356,7 +356,7 @@ public final class InstanceCommands {
             return ", and stays where its disk is.";
         }
         return before.isEmpty()
-                ? ", and moves when that is lost."
+                ? ", and moves if that worker is lost."
                 : ", after '%s' was lost.".formatted(before);
     }
 
@@ -368,6 +368,6 @@ public final class InstanceCommands {
                     String name) {
         confirm.ask("Delete instance '" + name + "' and its disk");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Instance '" + name + "' is gone.");
+        connection.output().gone(name, "Instance '" + name + "' deleted.");
     }
 }

@@ -19,7 +19,7 @@ final class JoinCommands {
         @Option(
                 names = "--role",
                 paramLabel = "ROLE",
-                description = "worker (default), master, master,worker, witness or observer.")
+                description = "Role of the new node: worker (default), master, master,worker, witness or observer.")
         String role = "worker";
 
         @Option(
@@ -31,7 +31,7 @@ final class JoinCommands {
         @Option(
                 names = "--uses",
                 paramLabel = "N",
-                description = "How many servers may join with it; default: 1.")
+                description = "Number of machines that can join with the string. Defaults to 1.")
         int uses = 1;
 
         @Option(
@@ -45,10 +45,10 @@ final class JoinCommands {
                 description = "Require 'covey node approve' for each machine.")
         boolean approval;
 
-        @Option(names = "--list", description = "List the join strings instead.")
+        @Option(names = "--list", description = "List existing join strings.")
         boolean list;
 
-        @Option(names = "--pending", description = "List the machines that wait for approval.")
+        @Option(names = "--pending", description = "List machines that are waiting for approval.")
         boolean pending;
 
         @Option(
@@ -69,7 +69,7 @@ final class JoinCommands {
         }
         if (wish.revoke != null) {
             connection.client().delete(Api.of(ALL, wish.revoke));
-            connection.output().gone(wish.revoke, "Join string " + wish.revoke + " is revoked.");
+            connection.output().gone(wish.revoke, "Join string " + wish.revoke + " revoked.");
             return;
         }
         var body =
@@ -86,7 +86,7 @@ final class JoinCommands {
         }
         connection.output().note("On the new server, as root:\n");
         connection.output().note("  " + Cells.text(made.path("command")) + "\n");
-        connection.output().note("or, where Covey is installed, 'covey join' with this line:");
+        connection.output().note("If Covey is already installed, run 'covey join' with this join string:");
         connection.output().value(Cells.text(made.path("joinString")));
     }
 

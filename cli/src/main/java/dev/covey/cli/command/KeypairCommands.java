@@ -48,6 +48,6 @@ public final class KeypairCommands {
                     String name) {
         confirm.ask("Delete keypair '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Keypair '" + name + "' is gone.");
+        connection.output().gone(name, "Keypair '" + name + "' deleted.");
     }
 }

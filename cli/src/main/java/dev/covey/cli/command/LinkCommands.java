@@ -23,9 +23,9 @@ final class LinkCommands {
                     Column.at("LINK", "/number"),
                     Column.at("ADDRESS", "/address"),
                     Column.at("PRIORITY", "/priority"),
-                    Column.at("NODE IS", "/state"),
+                    Column.at("NODE STATE", "/state"),
                     new Column("ANSWERS", link -> of(link, "answers")),
-                    new Column("CARRIES FOR", link -> of(link, "carries")),
+                    new Column("USED BY", link -> of(link, "carries")),
                     new Column("ROUND TRIP", LinkCommands::roundTrip),
                     new Column("LATE", LinkCommands::late));
 

@@ -30,7 +30,7 @@ public final class LinkOptions {
                             .paramLabel("ADDR[,priority=N]")
                             .description(
                                     number == 0
-                                            ? "Address of this node for other nodes."
+                                            ? "Address that other nodes use to reach this node."
                                             : "Additional address. The link with the highest"
                                                     + " priority is preferred.")
                             .hidden(number > 1)

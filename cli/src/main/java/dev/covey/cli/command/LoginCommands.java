@@ -32,7 +32,7 @@ final class LoginCommands {
                     .output()
                     .done(
                             Json.object().put("server", server),
-                            "Later commands go to " + server + ".");
+                            "Logged in to " + server + ".");
         } catch (IOException e) {
             throw new Refusal(
                     ExitCode.FAILED, "Expected to save the login, but: " + e.getMessage());

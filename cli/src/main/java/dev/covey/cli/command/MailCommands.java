@@ -76,8 +76,7 @@ public final class MailCommands {
                 paramLabel = "WORD",
                 defaultValue = "starttls",
                 description =
-                        "starttls (default), tls, or none, which is for a server on the masters"
-                                + " themselves only.")
+                        "Encryption: starttls (default), tls or none. Use none only for a mail server on the masters themselves.")
         String security = "starttls";
 
         @Option(names = "--user", paramLabel = "NAME", description = "SMTP user name.")
@@ -101,7 +100,7 @@ public final class MailCommands {
         JsonNode answer = connection.client().post(MAIL + ":test", Api.body()).json();
         connection
                 .output()
-                .done(answer, "The mail server said: " + Cells.text(answer.path("answer")));
+                .done(answer, "The mail server replied: " + Cells.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Turns email off.")

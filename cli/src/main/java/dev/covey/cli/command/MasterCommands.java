@@ -38,8 +38,7 @@ public final class MasterCommands {
                     clock,
                     EVENTS,
                     event -> regroups(event) && !seat(client, id).isEmpty(),
-                    ("Node '%s' was told to become a master, but the others have not let it in"
-                                    + " within %s. See 'covey events' and 'covey node show'.")
+                    ("Node '%s' is being promoted, but the other masters did not admit it within %s. See 'covey events' and 'covey node show'.")
                             .formatted(node, patience.timeout));
             seat = seat(client, id);
         }
@@ -50,10 +49,9 @@ public final class MasterCommands {
         return switch (seat) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->
-                    ("Node '%s' is a master, without a vote as yet: votes are given in pairs, so"
-                                    + " that their number stays odd. See 'covey masters'.")
+                    ("Node '%s' is a master, without a vote for now: voters are added in pairs to keep their number odd. See 'covey masters'.")
                             .formatted(node);
-            default -> "Node '%s' becomes a master; see 'covey masters'.".formatted(node);
+            default -> "Node '%s' is becoming a master. See 'covey masters'.".formatted(node);
         };
     }
 
@@ -84,7 +82,7 @@ public final class MasterCommands {
                     clock,
                     EVENTS,
                     event -> regroups(event) && seat(client, id).isEmpty(),
-                    "Node '%s' is to leave the masters, but has not within %s. See 'covey events'."
+                    "Node '%s' is being demoted, but is still a master after %s. See 'covey events'."
                             .formatted(node, patience.timeout));
             there = false;
         }
@@ -112,7 +110,7 @@ public final class MasterCommands {
                             + " with a code.")
     void swap(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NODE", description = "A worker.") String node) {
+            @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.") String node) {
         String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
         JsonNode answer = connection.client().post(path, Api.body()).json();
         Output output = connection.output();
@@ -123,16 +121,14 @@ public final class MasterCommands {
         String id = answer.path("id").asString();
         output.done(
                 answer,
-                ("The swap begins when its code is given, within ten minutes. As root on the"
-                                + " active master, 'covey operation show %s --code' prints it;"
-                                + " 'covey operation confirm %1$s CODE' gives it.")
+                ("Confirm the swap within ten minutes. To get the code, run 'covey operation show %s --code' as root on the active master. Then run 'covey operation confirm %1$s CODE'.")
                         .formatted(id));
     }
 
     @Command(name = "transfer", description = "Makes a standby the active master.")
     void transfer(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NODE", description = "A standby master.") String node) {
+            @Parameters(paramLabel = "NODE", description = "Standby master to make active.") String node) {
         String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
         var changed = connection.client().post(path, Api.body());
         connection.output().done(changed.json(), "Node '" + node + "' is the active master.");

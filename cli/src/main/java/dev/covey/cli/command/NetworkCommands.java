@@ -57,7 +57,7 @@ public final class NetworkCommands {
                 .output()
                 .done(
                         made,
-                        "Network '%s' has the addresses %s."
+                        "Network '%s' created with range %s."
                                 .formatted(name, Cells.text(made.path("range"))));
     }
 
@@ -69,6 +69,6 @@ public final class NetworkCommands {
                     String name) {
         confirm.ask("Delete network '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Network '" + name + "' is gone.");
+        connection.output().gone(name, "Network '" + name + "' deleted.");
     }
 }

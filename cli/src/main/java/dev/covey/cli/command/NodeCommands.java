@@ -84,14 +84,14 @@ public final class NodeCommands {
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
-                            description = "The node's name (default: the server's host name).")
+                            description = "Name of the new node. Defaults to the server's host name.")
                     @Nullable String name,
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
                             defaultValue = "worker",
                             description =
-                                    "worker (default), master, master,worker, witness or observer.")
+                                    "Role of the new node: worker (default), master, master,worker, witness or observer.")
                     String role) {
         ObjectNode wish = Api.body("name", name, "role", role);
         follow.until(connection, target.send(connection.client(), Api.of(ALL), wish), clock);
@@ -114,7 +114,7 @@ public final class NodeCommands {
                             paramLabel = "NAME",
                             description = "The requested node name, or the request's id.")
                     String machine) {
-        Waiting.decide(connection, machine, "reject", "'%s' with the key %s is rejected.");
+        Waiting.decide(connection, machine, "reject", "Rejected '%s' with key %s.");
     }
 
     @Command(name = "update", description = "Updates a node.")
@@ -233,7 +233,7 @@ public final class NodeCommands {
             @Mixin Connection connection,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
         var changed = connection.client().post(Api.of(ALL, node) + ":resume", Api.body());
-        connection.output().done(changed.json(), "Node '" + node + "' takes users again.");
+        connection.output().done(changed.json(), "Node '" + node + "' is back in service.");
     }
 
     @Command(name = "remove", description = "Removes a node permanently and revokes its keys.")
@@ -255,8 +255,8 @@ public final class NodeCommands {
                     .show(connection.client().delete(Api.of(ALL, node) + "?plan=true").json());
             return;
         }
-        confirm.ask("Remove node '" + node + "' forever");
+        confirm.ask("Remove node '" + node + "' permanently");
         connection.client().delete(Api.of(ALL, node) + (force ? "?force=true" : ""));
-        connection.output().gone(node, "Node '" + node + "' is removed.");
+        connection.output().gone(node, "Node '" + node + "' removed.");
     }
 }

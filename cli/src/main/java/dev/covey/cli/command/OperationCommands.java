@@ -48,7 +48,7 @@ public final class OperationCommands {
     @Command(name = "show", description = "Shows one operation with its stages and log.")
     void show(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "OPERATION", description = "Its id.") String id,
+            @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
             @Option(
                             names = "--code",
                             description =
@@ -91,7 +91,7 @@ public final class OperationCommands {
     void confirm(
             @Mixin Connection connection,
             @Mixin Follow follow,
-            @Parameters(paramLabel = "OPERATION", description = "Its id.") String id,
+            @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
             @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.")
                     String code) {
         var confirmed =
@@ -108,7 +108,7 @@ public final class OperationCommands {
             @Mixin Connection connection,
             @Mixin Follow follow,
             @Mixin SshLogin login,
-            @Parameters(paramLabel = "OPERATION", description = "Its id.") String id) {
+            @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
         ObjectNode body = Api.body();
         if (login.given()) {
             JsonNode was = connection.client().get(Api.of(ALL, id)).json().path("parameters");
@@ -126,7 +126,7 @@ public final class OperationCommands {
     @Command(name = "cancel", description = "Cancels an operation.")
     void cancel(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "OPERATION", description = "Its id.") String id) {
+            @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
         var changed = connection.client().post(Api.of(ALL, id) + ":cancel", Api.body());
         connection.output().done(changed.json(), "Operation " + id + " is being cancelled.");
     }

@@ -175,7 +175,7 @@ final class Overview {
         }
         throw new Refusal(
                 ExitCode.UNAVAILABLE,
-                "The stream of events broke off. Is the master running? Start it again.");
+                "The event stream was interrupted. Check that the master is running, then try again.");
     }
 
     /** For a program one document a line. */

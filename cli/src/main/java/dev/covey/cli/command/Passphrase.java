@@ -43,7 +43,7 @@ public final class Passphrase {
                                                 "Expected --passphrase-file or "
                                                         + VARIABLE
                                                         + ", but there is neither."));
-        char[] typed = console.readPassword("Passphrase of the backup: ");
+        char[] typed = console.readPassword("Backup passphrase: ");
         return typed == null ? "" : new String(typed);
     }
 }

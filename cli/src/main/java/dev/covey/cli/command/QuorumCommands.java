@@ -61,9 +61,7 @@ public final class QuorumCommands {
         reply.staleSeconds().ifPresent(s -> problems.add("This answer may be " + s + " s old."));
         if (!masters.at("/quorum/ok").asBoolean(false)) {
             problems.add(
-                    "This master has no quorum; users are still served. 'covey doctor' on any node"
-                            + " names the cause. Only if most masters are lost for good:"
-                            + " 'covey quorum recover' on one that is left.");
+                    "This master has no quorum; users are still served. Run 'covey doctor' on any node to find the cause. Only if most masters are permanently lost, run 'covey quorum recover' on a surviving one.");
         }
         return new StatusReport(cluster, masters, Json.object(), problems, true);
     }
@@ -99,7 +97,7 @@ public final class QuorumCommands {
 
     private static String recovered(JsonNode recovered) {
         String without = Cells.text(recovered.path("without"));
-        return "epoch %s begun on %s at %s by %s%s"
+        return "epoch %s started on %s at %s by %s%s"
                 .formatted(
                         Cells.text(recovered.path("epoch")),
                         Cells.text(recovered.path("on")),
@@ -125,7 +123,7 @@ public final class QuorumCommands {
                                 .formatted(
                                         Cells.text(quorum.path("voters")),
                                         Cells.text(quorum.path("needed")))
-                        : "%s of %s votes are there, %s needed"
+                        : "%s of %s votes available, %s needed"
                                 .formatted(
                                         Cells.text(quorum.path("reached")),
                                         Cells.text(quorum.path("voters")),
@@ -136,7 +134,7 @@ public final class QuorumCommands {
     /** What more may be lost before there is no majority. */
     static String survives(JsonNode quorum) {
         if (!quorum.path("ok").asBoolean(false)) {
-            return "nothing is written here until a majority agrees on a leader";
+            return "writes are blocked until a majority elects a leader";
         }
         int mayLose = quorum.path("mayLose").asInt(0);
         if (mayLose == 0) {

@@ -79,7 +79,7 @@ final class RawTerminal implements AutoCloseable {
         try (var said = process.getInputStream()) {
             String text = new String(said.readAllBytes(), StandardCharsets.US_ASCII).strip();
             if (!process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException("stty " + String.join(" ", arguments) + " fails");
+                throw new IOException("stty " + String.join(" ", arguments) + " failed");
             }
             return text;
         } catch (InterruptedException e) {

@@ -42,14 +42,14 @@ public final class RouteCommands {
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
-                            description = "leastLoaded (default) or roundRobin.")
+                            description = "Balancing algorithm: leastLoaded (default) or roundRobin.")
                     @Nullable String algorithm) {
         var body = Api.body("name", name, "algorithm", algorithm);
         connection
                 .output()
                 .done(
                         connection.client().post(Api.of(ALL), body).json(),
-                        "Route '" + name + "' is there.");
+                        "Route '" + name + "' created.");
     }
 
     @Command(name = "update", description = "Updates a route.")
@@ -61,7 +61,7 @@ public final class RouteCommands {
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
-                            description = "leastLoaded or roundRobin.")
+                            description = "Balancing algorithm: leastLoaded or roundRobin.")
                     @Nullable String algorithm) {
         var body = Api.body("name", other, "algorithm", algorithm);
         connection
@@ -79,6 +79,6 @@ public final class RouteCommands {
                     String name) {
         confirm.ask("Delete route '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Route '" + name + "' is gone.");
+        connection.output().gone(name, "Route '" + name + "' deleted.");
     }
 }

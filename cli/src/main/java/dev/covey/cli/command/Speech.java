@@ -31,7 +31,7 @@ record Speech(OutputStream output, OutputStream errors) {
         } catch (IOException e) {
             throw broken(String.valueOf(e.getMessage()));
         }
-        throw broken("the master ended it");
+        throw broken("the master closed the stream");
     }
 
     private Optional<Integer> hear(EventStream.Event event, Consumer<String> begun)
@@ -58,6 +58,6 @@ record Speech(OutputStream output, OutputStream errors) {
     private static Refusal broken(String why) {
         return new Refusal(
                 ExitCode.UNKNOWN,
-                "Expected to hear it to its end, but: %s. What was run may go on.".formatted(why));
+                "The output was interrupted: %s. The command may still be running.".formatted(why));
     }
 }

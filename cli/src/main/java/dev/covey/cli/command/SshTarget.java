@@ -33,7 +33,7 @@ final class SshTarget {
     @Option(
             names = "--host-key",
             paramLabel = "SHA256:…",
-            description = "The server's host key; without it an unknown key is shown and refused.")
+            description = "Expected SSH host key fingerprint. Without it, you must confirm an unknown key in a terminal.")
     @Nullable String hostKey;
 
     private ObjectNode server() {

@@ -19,7 +19,7 @@ public final class StandbyCommands {
                     Column.at("STATE", "/state"),
                     Column.at("ZONE", "/zone"),
                     Column.at("ENTRIES BEHIND", "/lagEntries"),
-                    Column.at("HEARD MS AGO", "/lastContactMillis"),
+                    Column.at("LAST CONTACT MS", "/lastContactMillis"),
                     Column.at("ID", "/node"));
 
     @Command(name = "status", description = "Lists observers and their replication lag.")

@@ -11,7 +11,7 @@ public final class StatusOptions {
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "${sys:covey.statusTimeout:-1s}",
-            description = "How long a node waits for each master (default: 1s; at most 1m).")
+            description = "Time to wait for each master, up to 1m. Defaults to 1s.")
     String timeout = "1s";
 
     /** How long to wait for each master; between a second and a minute. */

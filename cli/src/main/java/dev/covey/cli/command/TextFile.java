@@ -31,6 +31,6 @@ final class TextFile {
         }
         throw new Refusal(
                 ExitCode.USAGE,
-                "Expected a text of at most 256 KiB in '%s', but there is none.".formatted(file));
+                "Expected '%s' to be a readable text file of at most 256 KiB, but it is not.".formatted(file));
     }
 }

@@ -77,7 +77,7 @@ public final class UserCommands {
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description = "Only these routes; repeatable. Default: all.")
+                            description = "Route that the user can use. Repeatable. Defaults to all routes.")
                     @Nullable List<String> routes,
             @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note) {
@@ -110,7 +110,7 @@ public final class UserCommands {
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description = "Only these routes; repeatable. '' for all.")
+                            description = "Route that the user can use. Repeatable. Use '' for all routes.")
                     @Nullable List<String> routes,
             @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note,
@@ -140,7 +140,7 @@ public final class UserCommands {
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         confirm.ask("Delete user '" + name + "'");
         connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "User '" + name + "' is gone.");
+        connection.output().gone(name, "User '" + name + "' deleted.");
     }
 
     @Command(name = "link", description = "Prints a user's subscription link.")
@@ -188,7 +188,7 @@ public final class UserCommands {
             @Mixin Connection connection,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         var changed = connection.client().post(Api.of(ALL, name) + ":reset", Api.body());
-        connection.output().done(changed.json(), "User '" + name + "' starts again at zero.");
+        connection.output().done(changed.json(), "User '" + name + "' had their data usage reset.");
     }
 
     @Command(name = "revoke", description = "Replaces a user's link and credential.")

@@ -51,7 +51,7 @@ final class Waiting {
         if (named.size() != 1) {
             throw new Refusal(
                     named.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.CONFLICT,
-                    "Expected one machine '%s' to wait, but %s. 'covey join-info --pending' shows who waits; name it by its ID."
+                    "Expected one pending join request to match '%s', but %s. Find its ID with 'covey join-info --pending'."
                             .formatted(
                                     Cells.quoted(machine),
                                     named.isEmpty() ? "none does" : named.size() + " do"));

@@ -83,7 +83,7 @@ public final class WebhookCommands {
     @Command(name = "test", description = "Sends a test message and prints the response.")
     void test(@Mixin Connection connection) {
         JsonNode answer = connection.client().post(WEBHOOK + ":test", Api.body()).json();
-        connection.output().done(answer, "The answer: " + Cells.text(answer.path("answer")));
+        connection.output().done(answer, "Response: " + Cells.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Removes the webhook.")

@@ -83,7 +83,7 @@ final class Admittance {
                 throw undecided();
             }
             if (heard == begun && i == 0) {
-                notes.accept("No answer yet (%s); asking again.".formatted(why));
+                notes.accept("No response yet (%s). Retrying.".formatted(why));
             }
             Tasks.pause(PAUSE);
         }
@@ -117,7 +117,7 @@ final class Admittance {
         return new ProblemException(
                 new Problem.Failed(
                         UNANSWERED,
-                        "Expected an administrator to let this machine in within %d minutes, but none has decided. Repeat the same command to ask again."
+                        "Expected an administrator to approve this machine within %d minutes, but the request is still pending. Repeat the same command to ask again."
                                 .formatted(LONGEST_WAIT.toMinutes())));
     }
 }

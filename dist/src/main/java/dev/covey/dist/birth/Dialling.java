@@ -182,7 +182,7 @@ final class Dialling {
 
     private static Said unasked(Seen master, String why) {
         return new Said(
-                "Expected master '%s' to dial this machine, but it has not: %s"
+                "Expected master '%s' to connect back to this machine, but it did not: %s"
                         .formatted(master.name(), why),
                 true);
     }
@@ -194,7 +194,7 @@ final class Dialling {
         String why =
                 switch (reached) {
                     case "another" -> "another machine answers there";
-                    case "barred" -> "masters dial no such address of another machine";
+                    case "barred" -> "masters do not connect to this kind of address";
                     default -> "it gets no answer";
                 };
         String remedy =

@@ -53,7 +53,7 @@ final class JoinClient {
         faults.add(
                 "Expected to reach a master of the join string, but none answers. %s. Open the port"
                                 .formatted(String.join("; ", why))
-                        + " there, or make a new join string.");
+                        + " there, or create a new join string.");
         return Optional.empty();
     }
 
@@ -79,7 +79,7 @@ final class JoinClient {
             throw new ProblemException(
                     new Problem.Failed(
                             "join_failed",
-                            "Expected an answer of %s, but: %s. Try again."
+                            "Expected a response from %s, but: %s. Try again."
                                     .formatted(master, reason(e))));
         }
     }

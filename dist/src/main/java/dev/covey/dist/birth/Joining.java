@@ -141,7 +141,7 @@ public final class Joining {
                                 new Problem.Forbidden("join_refused", String.join("\n", faults)));
                     }
                     if (check.path("approval").asBoolean(false)) {
-                        notes.accept("An administrator must let this machine in.");
+                        notes.accept("An administrator must approve this machine.");
                     }
                     faults.addAll(dial(client, plan, member, check, body));
                 });

@@ -85,9 +85,9 @@ public record NodePlan(
         }
         return OwnAddress.isPrivate(publicAddress)
                 ? List.of(
-                        "The address %s is private: only machines of the same network reach it."
+                        "The address %s is private: only machines on the same network can reach it."
                                         .formatted(publicAddress)
-                                + " Give --public-address if users come from elsewhere.")
+                                + " Set --public-address if users connect from elsewhere.")
                 : List.of();
     }
 }

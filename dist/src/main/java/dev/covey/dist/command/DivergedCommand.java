@@ -91,15 +91,15 @@ final class DivergedCommand implements Runnable {
         Output output = connection.output();
         if (!output.machine()) {
             output.note(
-                    "The cluster went on without this master in epoch %d, at %s. %s:"
+                    "The cluster was recovered without this master in epoch %d, at %s. %s:"
                             .formatted(
                                     parting.incarnation(),
                                     parting.at().truncatedTo(ChronoUnit.SECONDS),
                                     divergence.exact()
-                                            ? "Only here is this"
-                                            : "This may be only here; deletions can be missing"));
+                                            ? "These changes exist only here"
+                                            : "These changes may exist only here, and deletions may be missing"));
         }
-        output.list(answer, CHANGES, "Nothing: the cluster has all that this master has.");
+        output.list(answer, CHANGES, "None: the cluster has all of this master's changes.");
         if (!output.machine()) {
             output.note(
                     "Repeat the changes that you still need. Then run 'covey leave --yes'"

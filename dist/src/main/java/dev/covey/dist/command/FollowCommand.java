@@ -21,7 +21,7 @@ final class FollowCommand extends JoinCommand {
             throw new ProblemException(
                     new Problem.Conflict(
                             "not_for_observers",
-                            "Expected a join string for an observer, but this one is for %s. Make one with 'covey join-info --role observer', or use 'covey join'."
+                            "Expected a join string for an observer, but this one is for %s. Create one with 'covey join-info --role observer', or use 'covey join'."
                                     .formatted(new TreeSet<>(string.roles()))));
         }
     }

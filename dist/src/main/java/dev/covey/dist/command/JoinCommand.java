@@ -70,7 +70,7 @@ class JoinCommand implements Runnable {
         }
         if (leaveCurrent && directory.inUse()) {
             directory.lock().close(); // refuses while a node runs from it
-            connection.output().note("The node that was here is kept in " + directory.moveAside());
+            connection.output().note("The previous node's data is kept in " + directory.moveAside());
         }
         if (directory.unfinished()) {
             connection.output().note("Resuming an interrupted join.");
@@ -100,7 +100,7 @@ class JoinCommand implements Runnable {
                     .output()
                     .done(
                             Json.object().put("node", node.name()).put("id", node.nodeId()),
-                            joined + " 'covey status' shows how it is.");
+                            joined + " Check it with 'covey status'.");
         } else {
             connection.output().note(joined);
             run(directory, node);
@@ -113,7 +113,7 @@ class JoinCommand implements Runnable {
                 .output()
                 .done(
                         Json.object().put("master", master.toString()),
-                        "All checks pass; " + master + " would be asked.");
+                        "All checks pass; " + master + " would handle the join.");
     }
 
     private void run(DataDirectory directory, NodeFile node) {
@@ -134,7 +134,7 @@ class JoinCommand implements Runnable {
             Nodes.awaitReady(other);
             Nodes.ready(connection.output(), other);
         } else {
-            connection.output().note("It runs as soon as this machine's witness does.");
+            connection.output().note("The node starts when this machine's existing witness starts.");
         }
     }
 

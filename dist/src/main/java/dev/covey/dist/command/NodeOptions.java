@@ -41,7 +41,7 @@ final class NodeOptions {
     @Option(
             names = "--port-base",
             paramLabel = "P",
-            description = "Ports P+3 (console), P+4, P+5, P+6; default: 8440.")
+            description = "Base port. The node uses P+3 (console), P+4 (agents), P+5 (database) and P+6 (first inbound). Defaults to 8440.")
     @Nullable Integer portBase;
 
     @Option(
@@ -52,13 +52,13 @@ final class NodeOptions {
                             + " link.")
     @Nullable String publicAddress;
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Certificate of the console.")
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "TLS certificate for the console and API.")
     @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key for --tls-cert.")
     @Nullable Path certificateKey;
 
-    @Option(names = "--zone", description = "Failure domain: rack, data centre, provider.")
+    @Option(names = "--zone", description = "Failure domain of the node, such as a rack or data center.")
     @Nullable String zone;
 
     @Option(
@@ -147,13 +147,13 @@ final class NodeOptions {
         Ports ports = node.ports();
         if (portBase != null && !Ports.at(portBase).equals(ports)) {
             refusals.add(
-                    "Expected --port-base %d, with which this node was made, but it is %d. Leave it out: other nodes dial its ports. Another node, with another --data-dir, may have other ports."
+                    "Expected --port-base %d, which this node was created with, but it is %d. Omit the option: other nodes depend on these ports. To use different ports, create another node with its own --data-dir."
                             .formatted(ports.https() - Ports.at(1).https() + 1, portBase));
         }
         for (Link link : links.links()) {
             if (!node.links().contains(link)) {
                 refusals.add(
-                        "Expected --link%1$d to be as this node was made, but it is %2$s. Leave it out: other nodes dial its links. To change them, run 'covey node readdress' on a master."
+                        "Expected --link%1$d to match the node's original link, but it is %2$s. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."
                                 .formatted(link.number(), link.address()));
             }
         }

@@ -119,7 +119,7 @@ final class Nodes {
                 throw new ProblemException(
                         new Problem.Failed(
                                 "not_ready",
-                                "Expected the node to be ready in %d s, but it is not; it goes on trying. See %s or 'journalctl -u covey'."
+                                "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
                                         .formatted(READY.toSeconds(), directory.log())));
             }
             Tasks.pause(Duration.ofMillis(100));
@@ -139,10 +139,8 @@ final class Nodes {
     private static ProblemException none(DataDirectory directory) {
         String message =
                 directory.unfinished()
-                        ? "Expected a node in %s, but a join that was begun there has not ended."
-                                + " Repeat 'covey join' with the same line."
-                        : "Expected a node in %s, but there is none. Make one with 'covey up',"
-                                + " 'covey create' or 'covey join'.";
+                        ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey join' with the same join string."
+                        : "Expected a node in %s, but there is none. Create one with 'covey up', 'covey create' or 'covey join'.";
         return new ProblemException(
                 new Problem.Conflict("no_node", message.formatted(directory.root())));
     }

@@ -30,7 +30,7 @@ final class ReconnectCommand implements Runnable {
 
     @Parameters(
             paramLabel = "HOST[:PORT]",
-            description = "The master, and its port for agents (default: 8444).")
+            description = "Address and agent port of the master. The port defaults to 8444.")
     String master = "";
 
     @Override
@@ -40,7 +40,7 @@ final class ReconnectCommand implements Runnable {
         if (node.master()) {
             throw conflict(
                     "is_master",
-                    "Expected a worker, but '%s' is a master of its own.".formatted(node.name()));
+                    "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
         Endpoint at = Endpoint.parse("master", master, Ports.at(Ports.DEFAULT_BASE).agents());
         Background service = Background.of(Home.find(), directory.root());
@@ -48,7 +48,7 @@ final class ReconnectCommand implements Runnable {
         if (runs && !service.installed()) {
             throw conflict(
                     "already_running",
-                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. End it, then repeat."
+                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. Stop it and try again."
                             .formatted(directory.holder().orElse("?"), directory.root()));
         }
         if (runs) {
@@ -61,7 +61,7 @@ final class ReconnectCommand implements Runnable {
                 service.resume();
             }
         }
-        connection.output().note("Done: this node looks for its master at " + at + ".");
+        connection.output().note("This node now connects to the master at " + at + ".");
     }
 
     private static ProblemException conflict(String code, String message) {

@@ -42,7 +42,7 @@ class RecoverCommand implements Runnable {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do it.")
+            description = "Apply the recovery plan.")
     boolean yes;
 
     @Option(
@@ -104,7 +104,7 @@ class RecoverCommand implements Runnable {
         output.lines(text.lines());
         if (first && plan.refusal(acceptLoss).isEmpty()) {
             output.note(
-                    "Nothing was changed. If they are lost for good: covey quorum recover --yes"
+                    "Nothing was changed. If the other masters are permanently lost, run: covey quorum recover --yes"
                             + (acceptLoss ? " " + RecoveryPlan.ACCEPT : ""));
         }
     }
@@ -125,7 +125,7 @@ class RecoverCommand implements Runnable {
         if (!service.installed()) {
             throw new Refusal(
                     ExitCode.CONFLICT,
-                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. End that process, then repeat."
+                    "Expected the node to be stopped or to run as a service, but process %s runs from %s. Stop it and try again."
                             .formatted(holder.get(), directory.root()));
         }
         service.pause();
@@ -145,7 +145,7 @@ class RecoverCommand implements Runnable {
             connection
                     .output()
                     .note(
-                            "Done: epoch %d has begun with '%s' alone. What was there is kept in %s: delete it when all is well."
+                            "Done: epoch %d has begun with '%s' alone. The previous data is kept in %s. Delete it once the cluster is healthy."
                                     .formatted(plan.next(), plan.node().name(), kept));
         }
     }

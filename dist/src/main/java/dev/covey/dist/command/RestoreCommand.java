@@ -76,14 +76,14 @@ final class RestoreCommand implements Runnable {
         NodePlan.check(plan.faults(directory.root(), Set.of(Role.MASTER), clock.instant()));
         NodeFile node = restoration.restore(archive, plan);
         output.note(
-                "Cluster '%s' is as it was at %s. This machine is its node '%s', at %s."
+                "Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
                         .formatted(
                                 node.clusterName(),
                                 archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
                                 node.name(),
                                 node.publicAddress()));
         output.note(
-                "On a worker that does not find it: covey reconnect "
+                "If a worker does not reconnect, run this on it: covey reconnect "
                         + node.links().getFirst().address());
         if (service) {
             output.note(Nodes.serve(directory, false));

@@ -32,7 +32,7 @@ final class UninstallCommand implements Runnable {
     public void run() {
         if (!yes) {
             throw new Refusal(
-                    ExitCode.USAGE, "Expected --yes, because the node and its keys will be gone.");
+                    ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Path home = Home.find();
@@ -66,7 +66,7 @@ final class UninstallCommand implements Runnable {
                 return "Covey no longer runs on this machine; the program stays in " + home + ".";
             }
             if (program.get().runs()) {
-                return "This node is removed; the program stays, for another node runs from it.";
+                return "This node is removed; the program stays because another node uses it.";
             }
             program.get().remove();
             return "Covey is removed from this machine.";

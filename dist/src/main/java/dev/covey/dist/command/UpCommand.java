@@ -23,7 +23,7 @@ final class UpCommand implements Runnable {
     @Mixin Connection connection = new Connection();
     @Mixin NodeOptions options = new NodeOptions();
 
-    @Option(names = "--name", description = "The cluster's name; default: covey.")
+    @Option(names = "--name", description = "Name of the cluster. Defaults to covey.")
     @Nullable String name;
 
     @Option(
@@ -60,7 +60,7 @@ final class UpCommand implements Runnable {
             afterStart(directory, output);
             String what = changed ? "restart it to apply the options" : "nothing to start";
             output.note(
-                    "It runs already, as process %s: %s."
+                    "The node is already running as process %s: %s."
                             .formatted(directory.holder().orElse("?"), what));
         } else {
             Nodes.run(
@@ -100,8 +100,7 @@ final class UpCommand implements Runnable {
         boolean asked = masquerade != null || inboundPort != null;
         if (asked && !Files.exists(directory.firstSteps())) {
             output.note(
-                    "The first inbound is made: --masquerade and --inbound-port do not change it,"
-                            + " 'covey inbound update' does.");
+                    "The first inbound already exists, so --masquerade and --inbound-port have no effect. Use 'covey inbound update'.");
         }
     }
 
@@ -137,6 +136,6 @@ final class UpCommand implements Runnable {
         }
         String password = SecretFile.readText(directory.adminPassword(), 1024).orElse("").strip();
         SecretFile.delete(directory.adminPassword());
-        return "password " + password + " (shown this once)";
+        return "password " + password + " (shown only once)";
     }
 }

@@ -127,9 +127,8 @@ final class Welcome {
                 node.certificate()
                         .map(file -> "they do not trust the certificate " + file)
                         .orElse(
-                                "its certificate is the cluster's own; --tls-cert and --tls-key"
-                                        + " help");
-        return "Apps take this link as it is, but not the subscription below: " + why + ".";
+                                "its certificate is the cluster's own; set --tls-cert and --tls-key to fix this");
+        return "Apps accept this link, but not the subscription below: " + why + ".";
     }
 
     private void joinCommand() {

@@ -101,7 +101,7 @@ public final class KnownMasters {
         return new ProblemException(
                 new Problem.Failed(
                         "masters_missing",
-                        "Expected %s, but it is not there. Join this machine again."
+                        "Expected %s, but it is missing. Join this machine again."
                                 .formatted(file)));
     }
 
@@ -116,9 +116,7 @@ public final class KnownMasters {
                                                 "identity_missing",
                                                 "Expected the node's key and certificate in %s, but"
                                                                 .formatted(directory.pki())
-                                                        + " they are not there. Restore the"
-                                                        + " directory, or join this machine"
-                                                        + " again.")));
+                                                        + " they are missing. Restore the directory, or join this machine again.")));
     }
 
     /** Sends a request without a body to one master, under this node's certificate. */

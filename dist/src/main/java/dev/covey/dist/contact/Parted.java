@@ -47,9 +47,7 @@ public record Parted(DataDirectory directory, InstantSource clock) {
                 silent.isEmpty()
                         ? new Problem.Conflict(
                                 "not_left_outside",
-                                "Expected a master that was left outside by 'covey quorum recover',"
-                                        + " but the others know of no recovery without this one."
-                                        + " It belongs to its cluster: start it.")
+                                "Expected a master that 'covey quorum recover' excluded, but the others know of no such recovery. This master still belongs to its cluster: start it.")
                         : new Problem.Unavailable(
                                 "Expected a master to report the state after the recovery, but: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
                                         .formatted(why),

@@ -28,7 +28,7 @@ public final class DataDirectory {
     private static final String OTHERS = "others";
 
     private static final String UNENDED =
-            "of a join that has not ended (repeat 'covey join' to end it) in";
+            "of an unfinished join (repeat 'covey join' to finish it) in";
 
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -157,13 +157,13 @@ public final class DataDirectory {
      * until {@link #write}, {@link #unfinished} is true after it.
      */
     public DirectoryLock begin() {
-        io("make the data directory", () -> Files.createDirectories(root));
+        io("create the data directory", () -> Files.createDirectories(root));
         DirectoryLock lock = lock();
         try {
             if (!unfinished()) {
                 checkEmpty();
             }
-            io("begin to join", () -> Files.writeString(joining(), ""));
+            io("start the join", () -> Files.writeString(joining(), ""));
             prepare();
             return lock;
         } catch (RuntimeException e) {
@@ -179,7 +179,7 @@ public final class DataDirectory {
     public void checkEmpty() {
         boolean empty =
                 io(
-                        "look into the data directory",
+                        "list the data directory",
                         () -> {
                             if (!Files.exists(root)) {
                                 return true;
@@ -218,7 +218,7 @@ public final class DataDirectory {
     /** Makes the directory and its parts, readable by the owner only. */
     public void prepare() {
         io(
-                "make the data directory",
+                "create the data directory",
                 () -> {
                     for (Path dir : new Path[] {root, pki(), store(), agent(), log()}) {
                         Files.createDirectories(dir);
@@ -284,7 +284,7 @@ public final class DataDirectory {
     public boolean isReady() {
         Optional<String> ready =
                 io(
-                        "look whether the node is ready",
+                        "check whether the node is ready",
                         () -> {
                             try {
                                 return Optional.of(Files.readString(ready()).strip());
@@ -332,7 +332,7 @@ public final class DataDirectory {
         erase(root.resolve("package"));
         SecretFile.delete(local());
         SecretFile.delete(adminPassword());
-        io("make the data directory", () -> Files.createDirectories(store(), OWNER_ONLY));
+        io("create the data directory", () -> Files.createDirectories(store(), OWNER_ONLY));
     }
 
     /** Deletes all that is here. For a directory that was just made and whose making failed. */

@@ -42,7 +42,7 @@ public final class Doctor {
                     Finding.bad(
                             "node",
                             "there is none in " + directory.root(),
-                            "Make one with 'covey up' or 'covey join', or give --data-dir."));
+                            "Create one with 'covey up' or 'covey join', or set --data-dir."));
         }
         Observation seen = new Observer(directory, node.get(), clock, timeout).observe();
         List<Finding> findings = new ArrayList<>(new Diagnosis(seen).findings());
@@ -87,12 +87,11 @@ public final class Doctor {
                                 parting ->
                                         Finding.bad(
                                                 "epoch",
-                                                "the cluster went on without this master: epoch %d, at %s"
+                                                "the cluster was recovered without this master: epoch %d, at %s"
                                                         .formatted(
                                                                 parting.incarnation(),
                                                                 parting.at().truncatedTo(SECONDS)),
-                                                "'covey quorum diverged' lists what only it has;"
-                                                    + " then 'covey leave --yes' and join again."));
+                                                "'covey quorum diverged' lists the changes that exist only here. Then run 'covey leave --yes' and join again."));
     }
 
     private static List<Finding> cluster(JsonNode status) {
@@ -159,8 +158,7 @@ public final class Doctor {
             return Finding.bad(
                     "certificate",
                     "valid from %s to %s, but the clock says %s".formatted(from, until, now),
-                    "Set the clock if it is wrong; else start the node: it renews by itself once a"
-                            + " master can be reached.");
+                    "Correct the clock if it is wrong. Otherwise start the node: it renews the certificate once it reaches a master.");
         }
         Duration life = Duration.between(from, until);
         return Duration.between(now, until).compareTo(life.dividedBy(10)) < 0

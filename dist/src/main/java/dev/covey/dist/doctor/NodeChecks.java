@@ -35,7 +35,7 @@ record NodeChecks(Observation seen) {
             findings.add(
                     Finding.bad(
                             "database",
-                            "the leader does not hear this member",
+                            "the leader cannot reach this member",
                             "Fix the other problems first; then read the log: 'journalctl -u"
                                     + " covey'."));
         }

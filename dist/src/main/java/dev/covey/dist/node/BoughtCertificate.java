@@ -77,7 +77,7 @@ final class BoughtCertificate {
             LOG.error(
                     "{} {} is shown meanwhile.",
                     e.getMessage(),
-                    loaded ? "The one before" : "The cluster's own certificate");
+                    loaded ? "The previous certificate" : "The cluster's own certificate");
         }
     }
 

@@ -25,7 +25,7 @@ final class Closing implements AutoCloseable {
             try {
                 started.pop().close();
             } catch (Exception e) {
-                org.slf4j.LoggerFactory.getLogger(Closing.class).warn("closing a part failed", e);
+                org.slf4j.LoggerFactory.getLogger(Closing.class).warn("failed to close a component", e);
             }
         }
     }

@@ -67,10 +67,7 @@ final class EpochWatch implements Runnable {
     }
 
     private static String words(Reach.Parting parting, String survivor) {
-        return ("Expected to be a member of this cluster, but a recovery on master %s"
-                        + " began epoch %d at %s without this one. Nothing here was changed. 'covey"
-                        + " quorum diverged' lists what only it has; then 'covey leave --yes' and"
-                        + " join again.")
+        return ("Expected to be a member of this cluster, but a recovery on master %s began epoch %d at %s without this one. Nothing here was changed. 'covey quorum diverged' lists the changes that only this master has; then run 'covey leave --yes' and join again.")
                 .formatted(
                         survivor,
                         parting.incarnation(),

@@ -93,9 +93,7 @@ final class Identity {
                         new ProblemException(
                                 new Problem.Failed(
                                         "master_keys_missing",
-                                        "Expected the keys of a master in this data directory, but"
-                                                + " they are not there. Join this machine again as"
-                                                + " a master.")));
+                                        "Expected the master keys in this data directory, but they are missing. Join this machine again as a master.")));
     }
 
     /** Whether this node holds the keys that only masters have. */

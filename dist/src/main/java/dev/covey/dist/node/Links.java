@@ -113,7 +113,7 @@ final class Links implements Dialer, AutoCloseable {
         try {
             return Optional.of(carrier.at(door));
         } catch (IOException e) {
-            LOG.error("no port of loopback is free: links are not watched", e);
+            LOG.error("link failover is disabled: no loopback port is free", e);
             return Optional.empty();
         }
     }

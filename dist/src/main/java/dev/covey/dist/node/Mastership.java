@@ -156,7 +156,7 @@ final class Mastership implements AutoCloseable {
     }
 
     private void standDown() {
-        LOG.info("this node is a master no longer");
+        LOG.info("this node is no longer a master");
         store().ifPresent(store -> WorkerCertificates.inherit(around, store.view()));
         stop();
         Set<Role> roles = new HashSet<>(around.node().roles());

@@ -52,7 +52,7 @@ final class Members implements MemberPolicy {
         }
         return pins(peer)
                 ? MemberPolicy.allowed()
-                : MemberPolicy.denied("node " + id + " shows another key than the pinned one");
+                : MemberPolicy.denied("node " + id + " presented a key other than the pinned one");
     }
 
     @Override

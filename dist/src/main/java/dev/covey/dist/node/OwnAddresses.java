@@ -134,7 +134,7 @@ record OwnAddresses(String listen) implements HostAddresses {
             throw new ProblemException(
                     new Problem.Failed(
                             "no_privilege",
-                            "Expected to give this machine the address %s, but Covey may not. Run it as root on each master."
+                            "Expected to assign the address %s to this machine, but permission was denied. Run Covey as root on each master."
                                     .formatted(ip.address())));
         } catch (IOException e) {
             throw new ProblemException(

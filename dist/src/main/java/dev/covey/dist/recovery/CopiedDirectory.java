@@ -29,7 +29,7 @@ public record CopiedDirectory(DataDirectory copy) {
         NodeFile node =
                 copy.node()
                         .filter(NodeFile::master)
-                        .orElseThrow(() -> refused("it holds no master. Name a copy of one's"));
+                        .orElseThrow(() -> refused("it does not belong to a master"));
         try (DirectoryLock _ = copy.lock()) {
             OfflineStore.Contents survivor =
                     new OfflineStore(Home.etcd(), node.nodeId()).read(copy.store());

@@ -105,7 +105,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
         lines.add("");
         lines.add("A recovery on '%s' would do this:".formatted(plan.node().name()));
         lines.add(
-                "  - '%s' goes on as the only master, with all that its disk has, also what no"
+                "  - '%s' becomes the only master and keeps all its data, including changes that no"
                                 .formatted(plan.node().name())
                         + " majority acknowledged.");
         lines.add(

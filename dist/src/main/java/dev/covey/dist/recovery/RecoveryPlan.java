@@ -58,10 +58,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "recovered_elsewhere",
-                                        ("Expected nobody to have gone on without '%s', but master"
-                                             + " '%s' is in epoch %d already%s. 'covey quorum"
-                                             + " diverged' lists what only this one has; then"
-                                             + " 'covey leave --yes' here and join again.")
+                                        ("Expected no recovery to have excluded '%s', but master '%s' is in epoch %d already%s. 'covey quorum diverged' lists the changes that only this master has; then run 'covey leave --yes' here and join again.")
                                                 .formatted(
                                                         node.name(),
                                                         other.candidate().name(),
@@ -84,8 +81,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
             return Optional.of(
                     conflict(
                             "quorum_present",
-                            "Expected the masters to have lost their quorum, but a majority of them"
-                                    + " confirms what '%s' has. Nothing is to be recovered."
+                            "Expected the masters to have lost their quorum, but a majority of them confirms the data on '%s'. No recovery is needed."
                                             .formatted(node.name())));
         }
         return others.stream()
@@ -95,10 +91,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "quorum_present",
-                                        ("Expected the masters to have lost their quorum, but '%s'"
-                                             + " has one. Start this master ('systemctl start"
-                                             + " covey') and look whether port %d is open between"
-                                             + " them: it catches up by itself.")
+                                        ("Expected the masters to have lost their quorum, but '%s' has one. Start this master ('systemctl start covey') and check that port %d is open between them; it then catches up automatically.")
                                                 .formatted(
                                                         other.candidate().name(),
                                                         node.ports().raft())));
@@ -137,9 +130,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "survivor_behind",
-                                        ("Expected '%s' to have all that any master that answers"
-                                             + " has, but it ends with %s and '%s' with %s. Recover"
-                                             + " there; or give up what only that one has with %s.")
+                                        ("Expected '%s' to be the most up-to-date reachable master, but it ends with %s and '%s' with %s. Recover on that master, or discard its extra changes with %s.")
                                                 .formatted(
                                                         node.name(),
                                                         "revision " + own.revision(),
@@ -166,7 +157,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                 ? Optional.of(
                         conflict(
                                 "quorum_possible",
-                                "Expected most masters to be lost, but %s of %d are there: this one, %s. Let them find each other (port %d must be open between them); or give the others up with %s."
+                                "Expected most masters to be lost, but %s of %d are reachable: this one, %s. Open port %d between them so that they can elect a leader, or exclude the others with %s."
                                         .formatted(
                                                 there.size() + self,
                                                 members,

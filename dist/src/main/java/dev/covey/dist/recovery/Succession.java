@@ -96,7 +96,7 @@ public record Succession(DataDirectory directory) {
         return new ProblemException(
                 new Problem.Failed(
                         "store_unusable",
-                        "Expected to write to %s, but: %s. Look at its disk; then start the node, or repeat."
+                        "Expected to write to %s, but: %s. Check the disk, then start the node or try again."
                                 .formatted(directory.root(), e)));
     }
 }

@@ -39,7 +39,7 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "no_master",
-                            "Expected a master, but '%s' is none and lacks the cluster's keys. Run this on a master that is left, or use 'covey backup restore'."
+                            "Expected a master, but '%s' is not one and lacks the cluster's keys. Run this on a surviving master, or use 'covey backup restore'."
                                     .formatted(node.name())));
         }
     }
@@ -76,9 +76,7 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
         return new ProblemException(
                 new Problem.Conflict(
                         "database_unread",
-                        "Expected the process that runs here to know its database, but it has not"
-                                + " read it. Stop it ('systemctl"
-                                + " stop covey'), then repeat: the disk is read."));
+                        "Expected the running node to have loaded its database, but it has not. Stop it ('systemctl stop covey') and try again to read the database from disk."));
     }
 
     /** By what lies on the disk of this machine, while no process runs from it. */

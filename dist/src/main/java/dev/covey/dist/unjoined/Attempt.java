@@ -71,7 +71,7 @@ final class Attempt {
         } catch (ProblemException e) {
             end(Stage.FAILED, e.problem().message().lines().toList());
         } catch (RuntimeException e) {
-            LOG.error("an attempt to join ended", e);
+            LOG.error("join attempt failed", e);
             end(Stage.FAILED, List.of("Internal error; see Covey's log."));
         }
     }

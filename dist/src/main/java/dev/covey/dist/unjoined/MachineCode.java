@@ -58,8 +58,7 @@ final class MachineCode {
         throw new ProblemException(
                 new Problem.Forbidden(
                         WRONG,
-                        "Expected the code that 'covey server' printed on this machine, but it is"
-                                + " another. Look at its output or journal."));
+                        "Expected the code that 'covey server' printed on this machine, but got a different one. Check its output or journal."));
     }
 
     private static String plain(String given) {

@@ -128,17 +128,17 @@ final class PageDoor implements Function<Request, Response> {
     private void sameSite(Request request) {
         String host = request.header("Host").orElse("").toLowerCase(Locale.ROOT);
         if (!own(host)) {
-            throw foreign("to be asked for by an address or by the machine's name");
+            throw foreign("an IP address or this machine's name as the host");
         }
         Optional<String> origin = request.header("Origin");
         if (origin.isPresent()
                 && !origin.get().toLowerCase(Locale.ROOT).equals("https://" + host)) {
-            throw foreign("a request of this machine's own page");
+            throw foreign("a request from this machine's own page");
         }
         String site = request.header("Sec-Fetch-Site").orElse("none");
         boolean move = request.header("Sec-Fetch-Mode").orElse("").equals("navigate");
         if (!site.equals("same-origin") && !site.equals("none") && !move) {
-            throw foreign("a request of this machine's own page");
+            throw foreign("a request from this machine's own page");
         }
     }
 

@@ -147,7 +147,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     private Problem taken() {
         return new Problem.Conflict(
                 "port_taken",
-                "Expected port %d to be free for the page that takes a join string, but it is in use or this user may not open it. Stop what uses it, choose other ports with --port-base, or leave the page out with --no-page."
+                "Expected port %d to be free for the join page, but it is in use or this user may not open it. Stop the program that uses it, choose other ports with --port-base, or disable the page with --no-page."
                         .formatted(listen.port()));
     }
 }

@@ -70,9 +70,7 @@ public record Seat(DataDirectory directory, int portBase) {
                                 new ProblemException(
                                         new Problem.Conflict(
                                                 "too_many",
-                                                "Expected free ports for one more witness, but"
-                                                        + " there are none. Name some with"
-                                                        + " --port-base.")));
+                                                "Expected free ports for another witness, but there are none. Choose ports with --port-base.")));
     }
 
     private static boolean isFree(String listen, Ports ports) {

@@ -125,7 +125,6 @@ public final class Sealer {
                         "seal_broken",
                         "Expected to open the secret of "
                                 + place
-                                + ", but it was changed, moved, or sealed with a key that this"
-                                + " master does not have. Set the secret again."));
+                                + ", but it was changed, moved, or sealed with a key that this master does not have. Set the secret again."));
     }
 }
