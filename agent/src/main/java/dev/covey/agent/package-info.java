@@ -1,4 +1,7 @@
-/** A worker: compares what is wanted of its node with what is there, and acts. */
+/**
+ * The agent that runs on every node: it receives the desired state from the active master, applies
+ * it, and reports the result.
+ */
 @NullMarked
 package dev.covey.agent;
 

@@ -49,7 +49,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Puts the command line together; the program adds the commands of a node to it. */
+/** Builds the picocli command tree and maps exceptions to exit codes. */
 public final class Cli {
 
     private static final String COMPLETION = "completion";
@@ -59,7 +59,7 @@ public final class Cli {
 
     private Cli() {}
 
-    /** All commands that talk to a master, by name; each is made when it is asked for. */
+    /** Returns lazy factories for all commands that call a master, by name. */
     public static Map<String, Supplier<CommandLine>> commands(InstantSource clock) {
         Map<String, Supplier<CommandLine>> commands = new LinkedHashMap<>();
         for (Method method : CommandLine.getCommandMethods(Root.class, null)) {
@@ -99,8 +99,8 @@ public final class Cli {
     }
 
     /**
-     * The arguments with {@code --cluster NAME} behind the command where it stands before it, as
-     * people say it: it is an option of each command.
+     * Moves a leading {@code --cluster NAME} to the end, because it is an option of each
+     * subcommand.
      */
     public static String[] ordered(String... arguments) {
         if (arguments.length < 3 || !arguments[0].equals(CLUSTER)) {
@@ -112,9 +112,8 @@ public final class Cli {
     }
 
     /**
-     * The command line for these arguments. It knows the command that they begin with and no other,
-     * since most of the time of a short command would go into reading what the others are; all of
-     * them if the arguments begin with none.
+     * Creates the command line for these arguments. To start quickly, it loads only the command
+     * that the first argument names, or all commands if it names none.
      */
     public static CommandLine commandLine(
             String version, Map<String, Supplier<CommandLine>> commands, String... arguments) {
@@ -132,7 +131,7 @@ public final class Cli {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Path.class, Cli::path);
         line.registerConverter(BigDecimal.class, Cli::number);
-        line.setExpandAtFiles(false); // an argument is itself, whatever it begins with
+        line.setExpandAtFiles(false); // do not treat @name as an argument file
         line.setParameterExceptionHandler((e, _) -> misused(e));
         line.setExecutionExceptionHandler(Cli::refused);
         line.setUsageHelpAutoWidth(true);
@@ -171,7 +170,7 @@ public final class Cli {
         }
     }
 
-    /** Without an exponent, which could make a short text a number of a billion digits. */
+    /** Parses a decimal. Rejects exponents, which could expand a short text to a billion digits. */
     private static BigDecimal number(String text) {
         if (!text.matches("-?[0-9]{1,9}(\\.[0-9]{1,9})?")) {
             throw new TypeConversionException("is not a number");
@@ -183,7 +182,7 @@ public final class Cli {
         CommandLine line = e.getCommandLine();
         boolean group = !line.getSubcommands().isEmpty();
         if (group && e.getClass() == ParameterException.class) {
-            line.usage(line.getErr()); // the command is missing: say which there are
+            line.usage(line.getErr()); // no subcommand given: list them
         }
         String found =
                 e instanceof UnmatchedArgumentException unmatched
@@ -205,7 +204,10 @@ public final class Cli {
                         near.isEmpty() ? "" : "; did you mean: " + near);
     }
 
-    /** Not the library's mixin: added late, that shifts the parameters of commands in methods. */
+    /**
+     * Creates the help option. Adding picocli's mixin this late would shift the parameters of
+     * method commands.
+     */
     private static OptionSpec help() {
         return OptionSpec.builder("-h", "--help")
                 .usageHelp(true)

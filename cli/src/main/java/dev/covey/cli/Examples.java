@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Help;
 
-/** The examples that the help of a command ends with; a test parses each of them. */
+/** Supplies the examples at the end of each command's help. A test parses every example. */
 final class Examples {
 
     private Examples() {}
 
-    /** The end of a command's help. */
+    /** Returns the help footer of a command. */
     static String of(Help help) {
         String name = help.commandSpec().qualifiedName();
         StringBuilder text = new StringBuilder();
@@ -25,7 +25,7 @@ final class Examples {
         return text.isEmpty() ? "" : "Examples:" + System.lineSeparator() + text;
     }
 
-    /** All of them, a line each. */
+    /** Returns all examples, one per line. */
     static List<String> all() {
         try (InputStream in = Examples.class.getResourceAsStream("examples.txt")) {
             byte[] content = Objects.requireNonNull(in).readAllBytes();

@@ -13,14 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import picocli.CommandLine;
 
-/** The program. */
+/** The entry point of the {@code covey} program. */
 public final class Main {
 
     private Main() {}
 
-    /** Runs one command and ends with its exit code. */
+    /** Runs one command and exits with its code. */
     public static void main(String[] arguments) {
-        // A service's log says what happens; a person at a terminal reads only what is wrong.
+        // A service logs at INFO; interactive commands log only problems.
         if (Arrays.asList(arguments).contains("server")) {
             System.setProperty(Logging.LEVEL, "INFO");
         }

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 /** An immutable string of bytes, ordered byte by byte as unsigned numbers. */
 public final class Bytes implements Comparable<Bytes> {
 
-    /** No bytes at all. */
+    /** The empty byte string. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] array;
@@ -26,17 +26,17 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(source.clone());
     }
 
-    /** Takes an array over without a copy; the caller must not write to it again. */
+    /** Wraps an array without copying it; the caller must not modify it afterwards. */
     public static Bytes wrap(byte[] source) {
         return source.length == 0 ? EMPTY : new Bytes(source);
     }
 
-    /** How many bytes there are. */
+    /** Returns the number of bytes. */
     public int length() {
         return array.length;
     }
 
-    /** Whether there are none. */
+    /** Returns whether the length is zero. */
     public boolean isEmpty() {
         return array.length == 0;
     }
@@ -46,7 +46,7 @@ public final class Bytes implements Comparable<Bytes> {
         return array[index] & 0xff;
     }
 
-    /** The bytes themselves, not a copy: whoever asks must never write to them. */
+    /** Returns the backing array, which the caller must not modify. */
     public byte[] shared() {
         return array;
     }
@@ -61,12 +61,12 @@ public final class Bytes implements Comparable<Bytes> {
         System.arraycopy(array, 0, target, offset, array.length);
     }
 
-    /** The bytes read as UTF-8; mutilated sequences become the replacement character. */
+    /** Decodes the bytes as UTF-8; malformed sequences become the replacement character. */
     public String utf8() {
         return new String(array, StandardCharsets.UTF_8);
     }
 
-    /** Whether these bytes begin with others. */
+    /** Returns whether these bytes start with the prefix. */
     public boolean startsWith(Bytes prefix) {
         return array.length >= prefix.array.length
                 && Arrays.equals(

@@ -2,7 +2,7 @@ package dev.covey.kv;
 
 import java.util.List;
 
-/** All events of one revision, in the order in which the transaction made them. */
+/** All changes to a {@link KeySpace} at one revision, in transaction order. */
 public record Commit(long revision, List<Event> events) {
 
     /** Copies the list. */

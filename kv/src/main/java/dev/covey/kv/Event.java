@@ -3,10 +3,10 @@ package dev.covey.kv;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to one key at one revision.
+ * A put or deletion of one key at one revision.
  *
  * @param current the version that was put, or {@link KeyValue#deleted}
- * @param previous the version before, if there was one
+ * @param previous the previous version, if any
  */
 public record Event(Kind kind, KeyValue current, @Nullable KeyValue previous) {
 
@@ -18,7 +18,7 @@ public record Event(Kind kind, KeyValue current, @Nullable KeyValue previous) {
         DELETE
     }
 
-    /** The key it happened to. */
+    /** Returns the key that changed. */
     public Bytes key() {
         return current.key();
     }

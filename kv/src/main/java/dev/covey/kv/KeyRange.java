@@ -1,11 +1,11 @@
 package dev.covey.kv;
 
 /**
- * One key or a run of keys, written as etcd's clients write it.
+ * A single key or a range of keys, in etcd's notation.
  *
  * @param key the first key
- * @param end empty for this one key; a single zero byte for all keys from the first on; otherwise
- *     the first key that is no longer meant (so an end at or before the key means no key)
+ * @param end empty for a single key; one zero byte for no upper bound; otherwise the exclusive
+ *     upper bound (the range is empty if it is at or before the key)
  */
 public record KeyRange(Bytes key, Bytes end) {
 
@@ -35,7 +35,7 @@ public record KeyRange(Bytes key, Bytes end) {
         return end.isEmpty();
     }
 
-    /** Whether this runs to the last key of the space. */
+    /** Returns whether the range has no upper bound. */
     public boolean isOpen() {
         return end.equals(ZERO);
     }

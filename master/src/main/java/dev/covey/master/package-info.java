@@ -1,4 +1,4 @@
-/** The management: interface, use cases, controllers and the sessions of agents. */
+/** The control plane: REST API, commands, controllers and agent sessions. */
 @NullMarked
 package dev.covey.master;
 

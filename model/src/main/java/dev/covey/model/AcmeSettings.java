@@ -3,18 +3,19 @@ package dev.covey.model;
 import java.time.Instant;
 
 /**
- * Where the cluster gets the certificate that its masters show to everybody (ACME, RFC 8555).
+ * The ACME service (RFC 8555) that issues a publicly trusted certificate for the masters or a
+ * domain.
  *
  * @param directory URL of the service's directory
- * @param email whom the service may write to; empty for nobody
- * @param since when this was chosen, cluster time
+ * @param email contact address of the account; may be empty
+ * @param since when this was configured, in cluster time
  */
 public record AcmeSettings(String directory, String email, Instant since) {
 
-    /** The type of the operation that gets a certificate. */
+    /** The type of the operation that obtains the certificate. */
     public static final String OPERATION = "public-certificate";
 
-    /** A free service that browsers and apps trust. */
+    /** The directory URL of Let's Encrypt. */
     public static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
     public AcmeSettings {

@@ -1,10 +1,10 @@
 package dev.covey.model;
 
 /**
- * A person who runs the cluster.
+ * The account of a cluster administrator.
  *
  * @param passwordHash Argon2id in PHC string format
- * @param mustChangePassword true until a given password was replaced
+ * @param mustChangePassword true until an assigned password has been changed
  */
 public record AdminSpec(Permission role, String passwordHash, boolean mustChangePassword)
         implements Spec {

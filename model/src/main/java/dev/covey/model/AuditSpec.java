@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /**
- * Who did what; written in the transaction that did it.
+ * An audit log entry, written in the same transaction as the change it records.
  *
  * @param actor such as {@code admin:anna}, {@code token:ci}, {@code root@NODE}
  * @param action such as {@code user.create}
@@ -11,7 +11,7 @@ package dev.covey.model;
 public record AuditSpec(String actor, String action, String subject, String detail)
         implements Spec {
 
-    /** Ends the id of a line that a stranger caused. Such lines never displace the others. */
+    /** Id suffix of entries caused by unauthenticated clients. They never evict other entries. */
     public static final String ANONYMOUS_ID_SUFFIX = "-anon";
 
     public AuditSpec {

@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Where and when the cluster is saved.
+ * The destination, interval and retention of the cluster's backups.
  *
- * @param since when saving was asked for first
- * @param to a directory of the active master, or {@code s3://BUCKET/PREFIX}
- * @param everyHours hours between two backups; 0 for on demand only
- * @param keep how many backups of this cluster stay there; older ones are deleted
- * @param passphrase that they are encrypted with
- * @param access how to reach the bucket, if it is one
+ * @param since when backups were first configured
+ * @param to a directory on the active master, or {@code s3://BUCKET/PREFIX}
+ * @param everyHours hours between backups; 0 for on demand only
+ * @param keep number of this cluster's backups to retain
+ * @param passphrase encrypts the backups
+ * @param access present if the destination is a bucket
  */
 public record BackupSchedule(
         Instant since,
@@ -21,25 +21,25 @@ public record BackupSchedule(
         Sealed passphrase,
         Optional<BucketAccess> access) {
 
-    /** What a place in a bucket begins with. */
+    /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";
 
-    /** The region of AWS where none is given, and of services that have none. */
+    /** The default AWS region, also used for services without regions. */
     public static final String USUAL_REGION = "us-east-1";
 
-    /** The type of the operation that saves the cluster. */
+    /** The type of the backup operation. */
     public static final String OPERATION = "backup";
 
-    /** What is added to the cluster's row to name the place that the passphrase is sealed for. */
+    /** Appended to the cluster's row key to form the sealing context of the passphrase. */
     public static final String PASSPHRASE = "#backups.passphrase";
 
-    /** The same for the secret key of a bucket. */
+    /** Appended to the cluster's row key to form the sealing context of the bucket's secret key. */
     public static final String SECRET_KEY = "#backups.secretKey";
 
-    /** Two weeks: twice that is as long as operations are remembered. */
+    /** The maximum interval: two weeks, half the retention period of operations. */
     public static final int MOST_HOURS = 14 * 24;
 
-    /** The most backups that are kept. */
+    /** Maximum number of backups to retain. */
     public static final int MOST_KEPT = 1000;
 
     public BackupSchedule {
@@ -53,12 +53,12 @@ public record BackupSchedule(
                 to);
     }
 
-    /** Where AWS serves a region. */
+    /** Returns the AWS S3 endpoint of a region. */
     public static String endpoint(String region) {
         return "https://s3." + region + ".amazonaws.com";
     }
 
-    /** Refuses what is neither a directory nor a bucket. */
+    /** Validates that a destination is an absolute directory path or a bucket URL. */
     public static void place(String field, String to) {
         Check.text(field, to, 1, 512);
         boolean bucket = to.matches("s3://[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9._/-]*)?");
@@ -70,10 +70,10 @@ public record BackupSchedule(
     }
 
     /**
-     * How to reach a bucket.
+     * The endpoint and credentials of an S3 bucket.
      *
-     * @param endpoint URL of the service that has it
-     * @param region that requests are signed for
+     * @param endpoint URL of the S3 service
+     * @param region used to sign requests
      */
     public record BucketAccess(String endpoint, String region, String accessKey, Sealed secretKey) {
 

@@ -2,10 +2,13 @@ package dev.covey.model;
 
 import java.util.regex.Pattern;
 
-/** The checks that records make of themselves; each failure is a {@link Problem.Invalid}. */
+/**
+ * Validates the fields of records and API inputs. Each failure is thrown as a {@link
+ * Problem.Invalid}.
+ */
 public final class Check {
 
-    /** How many characters an id has at most. */
+    /** Maximum length of an id. */
     public static final int LONGEST_ID = 64;
 
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
@@ -16,21 +19,21 @@ public final class Check {
 
     private Check() {}
 
-    /** Refuses unless the condition holds. */
+    /** Throws unless the condition holds. */
     public static void that(boolean holds, String field, String expected, Object found) {
         if (!holds) {
             throw new ProblemException(new Problem.Invalid(field, expected, shown(found)));
         }
     }
 
-    /** An id: 1-64 characters of {@code [a-z0-9-]}. */
+    /** Validates an id: 1-64 characters of {@code [a-z0-9-]}. */
     public static void id(String field, String value) {
         that(ID.matcher(value).matches(), field, "1-64 characters of a-z, 0-9 and -", value);
     }
 
     /**
-     * A name that people read: 1-63 characters, letters, digits, symbols such as flags, blanks,
-     * {@code ._@-}.
+     * Validates a display name: 1-63 letters, digits, symbols such as flags, spaces or {@code
+     * ._@-}.
      */
     public static void name(String field, String value) {
         that(
@@ -41,7 +44,7 @@ public final class Check {
                 value);
     }
 
-    /** A text within a length, without control characters. */
+    /** Validates that a string is within length bounds and has no control characters. */
     public static void text(String field, String value, int least, int most) {
         that(
                 value.length() >= least
@@ -52,17 +55,17 @@ public final class Check {
                 value);
     }
 
-    /** A host name or an address. */
+    /** Validates a host name or IP address. */
     public static void host(String field, String value) {
         that(HOST.matcher(value).matches(), field, "a host name or an IP address", value);
     }
 
-    /** A TCP or UDP port. */
+    /** Validates a TCP or UDP port. */
     public static void port(String field, int value) {
         range(field, value, 1, 65535);
     }
 
-    /** A number within a closed range. */
+    /** Validates that a number is within an inclusive range. */
     public static void range(String field, long value, long least, long most) {
         that(
                 value >= least && value <= most,
@@ -71,7 +74,7 @@ public final class Check {
                 value);
     }
 
-    /** A count with an upper bound. */
+    /** Validates that a count does not exceed a maximum. */
     public static void most(String field, int count, int most) {
         that(count <= most, field, "at most " + most + " entries", count);
     }

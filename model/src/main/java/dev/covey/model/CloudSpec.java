@@ -1,17 +1,16 @@
 package dev.covey.model;
 
 /**
- * A project of an OpenStack cloud in which elastic clusters can run.
+ * An OpenStack project in which elastic clusters can run.
  *
- * @param authUrl where Keystone answers, such as {@code https://cloud.example.org:5000/v3}
+ * @param authUrl the Keystone URL, such as {@code https://cloud.example.org:5000/v3}
  * @param region empty if there is only one
- * @param account whose rights Covey has there
- * @param secret the password, or the application credential's secret; sealed for the cloud's row
- * @param authorities PEM certificates by which the cloud is believed; empty for those that every
- *     Java knows
- * @param network that servers get unless their cluster says another; name or id
- * @param publicNetwork where clusters get a public address; empty for none
- * @param dnsZone where clusters get a name, such as {@code example.org}; empty for none
+ * @param account the identity that Covey logs in with
+ * @param secret the password or application credential secret, sealed for the cloud's row
+ * @param authorities trusted CA certificates in PEM; empty for the JDK's trust store
+ * @param network name or id of the default network for servers
+ * @param publicNetwork the network that provides public addresses; empty for none
+ * @param dnsZone the zone for cluster names, such as {@code example.org}; empty for none
  */
 public record CloudSpec(
         String authUrl,
@@ -28,11 +27,11 @@ public record CloudSpec(
     private static final int LONGEST_PEM = 64 * 1024;
 
     /**
-     * Who Covey is to the cloud.
+     * The OpenStack identity that Covey logs in with.
      *
-     * @param user name, or the id of an application credential
-     * @param domain of the user and the project; empty for an application credential
-     * @param project name; empty for an application credential
+     * @param user user name, or the id of an application credential
+     * @param domain domain of the user and the project; empty for an application credential
+     * @param project project name; empty for an application credential
      */
     public record Account(String user, String domain, String project) {
         public Account {

@@ -3,14 +3,14 @@ package dev.covey.model;
 import java.util.List;
 
 /**
- * How a cluster is.
+ * The observed state of a cluster.
  *
- * @param why one sentence: why it is in this state
- * @param warnings what an administrator should know, such as an even number of masters
+ * @param why the reason for the state, in one sentence
+ * @param warnings for administrators, such as an even number of masters
  */
 public record ClusterStatus(State state, String why, List<String> warnings) implements Status {
 
-    /** The life of a cluster. */
+    /** The lifecycle states of a cluster. */
     public enum State implements StateWord {
         PROVISIONING,
         ACTIVE,

@@ -3,33 +3,33 @@ package dev.covey.model;
 import java.time.Instant;
 
 /**
- * A code that somebody must give before an operation begins.
+ * A confirmation code that an administrator must enter before an operation starts.
  *
  * @param code eight digits, sealed
- * @param until cluster time after which it is worth nothing
- * @param triesLeft how often it may still be tried, 0-5
- * @param given whether it was given in time
+ * @param until expiry, in cluster time
+ * @param triesLeft remaining attempts, 0-5
+ * @param given whether the correct code was entered in time
  */
 public record Confirmation(Sealed code, Instant until, int triesLeft, boolean given) {
 
-    /** How often a code may be tried. */
+    /** Maximum number of attempts. */
     public static final int TRIES = 5;
 
     public Confirmation {
         Check.range("triesLeft", triesLeft, 0, TRIES);
     }
 
-    /** A new code. */
+    /** Creates an unconfirmed code with all attempts left. */
     public static Confirmation of(Sealed code, Instant until) {
         return new Confirmation(code, until, TRIES, false);
     }
 
-    /** Whether the code can still be given. */
+    /** Returns whether the code can still be entered. */
     public boolean isOpen(Instant now) {
         return !given && triesLeft > 0 && now.isBefore(until);
     }
 
-    /** After it was tried once. */
+    /** Returns the state after one more attempt. */
     public Confirmation tried(boolean right) {
         return new Confirmation(code, until, triesLeft - 1, right);
     }

@@ -4,19 +4,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A name whose addresses are kept up to date in a DNS server by dynamic updates (RFC 2136), which
- * are signed with a key that both have (TSIG, RFC 8945).
+ * A DNS name that Covey keeps current with dynamic updates (RFC 2136), signed with a shared TSIG
+ * key (RFC 8945).
  *
- * @param name in full, in lower case, without the dot at its end
+ * @param name fully qualified, lowercase, without the trailing dot
  * @param server the primary server of the name's zone
- * @param keyName what the server calls the key
- * @param algorithm of the key, such as {@code hmac-sha256}
+ * @param keyName the key's name on that server
+ * @param algorithm such as {@code hmac-sha256}
  * @param secret the key in base64, sealed
  */
 public record DnsName(
         String name, Endpoint server, String keyName, String algorithm, Sealed secret) {
 
-    /** Where DNS servers listen. */
+    /** The default DNS port. */
     public static final int PORT = 53;
 
     private static final int LONGEST = 180;
@@ -42,14 +42,17 @@ public record DnsName(
                 algorithm);
     }
 
-    /** The same for a name that is this one or below it; the server need not take it. */
+    /**
+     * Returns these settings for this name or a subdomain, otherwise empty. The server may still
+     * reject it.
+     */
     public Optional<DnsName> of(String other) {
         return other.equals(name) || other.endsWith("." + name)
                 ? Optional.of(new DnsName(other, server, keyName, algorithm, secret))
                 : Optional.empty();
     }
 
-    /** Refuses what is no full name, or leaves no room for a short one before it. */
+    /** Validates that a name is fully qualified and short enough to prepend a label. */
     public static void check(String field, String name) {
         Check.that(
                 name.length() <= LONGEST && NAME.matcher(name).matches(),

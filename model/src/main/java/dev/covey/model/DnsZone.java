@@ -1,10 +1,10 @@
 package dev.covey.model;
 
 /**
- * A DNS zone that every master answers for, out of the cluster's database.
+ * A DNS zone that every master serves from the cluster's database.
  *
- * @param name in full, in lower case, without the dot at its end
- * @param port for UDP and TCP on each master's links
+ * @param name fully qualified, lowercase, without the trailing dot
+ * @param port UDP and TCP port on each master's links
  */
 public record DnsZone(String name, int port) {
 
@@ -13,7 +13,7 @@ public record DnsZone(String name, int port) {
         Check.port("port", port);
     }
 
-    /** The name that leads to the active master. */
+    /** Returns the name that resolves to the active master. */
     public String active() {
         return "active." + name;
     }

@@ -3,17 +3,17 @@ package dev.covey.model;
 import java.util.Optional;
 
 /**
- * A DNS name under which an elastic cluster is reached by TLS. It is the resource's name.
+ * A domain under which an elastic cluster serves TLS. The resource's name is the DNS name.
  *
- * @param cluster id
- * @param acme where its certificate comes from; absent for one that somebody brought
- * @param certificate what is shown; absent until there is one
+ * @param cluster id of the elastic cluster
+ * @param acme the certificate's issuer; absent for an uploaded certificate
+ * @param certificate absent until one is issued or uploaded
  */
 public record DomainSpec(
         String cluster, Optional<AcmeSettings> acme, Optional<Certificate> certificate)
         implements Spec {
 
-    /** The type of the operation that gets a certificate. */
+    /** The type of the operation that obtains the certificate. */
     public static final String OPERATION = "domain-certificate";
 
     private static final int LONGEST_CHAIN = 64 * 1024;
@@ -34,7 +34,7 @@ public record DomainSpec(
         Check.id("cluster", cluster);
     }
 
-    /** The same with another certificate. */
+    /** Returns a copy with the given certificate. */
     public DomainSpec with(Certificate other) {
         return new DomainSpec(cluster, acme, Optional.of(other));
     }

@@ -5,17 +5,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Instances of one kind behind one address, as many as their load needs.
+ * The configuration of an elastic cluster: identical instances behind one address, scaled with
+ * their load.
  *
- * @param member what each of them is made of; without ports, which each gets of its own. Its
+ * @param member the instance template. It has no ports, which are allocated per instance, and its
  *     environment is sealed for the cluster's row
- * @param version raised by one whenever {@code member} changes, from 1; instances know theirs
- * @param scale how many there are
- * @param entrance where they are reached
- * @param rollout how they come by another image
- * @param dnsName the label that leads to them in the zone that the cluster has; empty for its name
- * @param bastion by which people reach their network, if there is one
- * @param vpn what they serve if each is a worker of this cluster; nobody leads to them then
+ * @param version the template version, from 1; incremented whenever {@code member} changes
+ * @param scale the scaling policy
+ * @param entrance the load balancer's listener
+ * @param rollout how instances are updated to a new template
+ * @param dnsName the label in the cluster's DNS zone; empty to use the elastic cluster's name
+ * @param bastion the SSH bastion for the instances' network, if any
+ * @param vpn present if the instances join as VPN workers, in which case there is no load balancer
  */
 public record ElasticSpec(
         InstanceSpec member,
@@ -28,9 +29,9 @@ public record ElasticSpec(
         Optional<Vpn> vpn) {
 
     /**
-     * What the inbounds are like that its instances carry.
+     * The settings of the inbounds that elastic workers serve.
      *
-     * @param route id of the one that they are in
+     * @param route id of the inbounds' route
      * @param masquerade see {@link InboundSpec}
      */
     public record Vpn(String route, String masquerade, boolean blockTorrents) {
@@ -48,7 +49,7 @@ public record ElasticSpec(
      */
     public record Bastion(String image, OptionalInt port) {
 
-        /** Where it serves. */
+        /** The SSH port inside the bastion. */
         public static final int SSH = 22;
 
         public Bastion {
@@ -56,7 +57,7 @@ public record ElasticSpec(
         }
     }
 
-    /** Without a name of its own and a bastion. */
+    /** Creates a spec without a custom DNS name, bastion or VPN settings. */
     public ElasticSpec(
             InstanceSpec member, int version, Scale scale, Entrance entrance, Rollout rollout) {
         this(member, version, scale, entrance, rollout, "", Optional.empty(), Optional.empty());
@@ -92,12 +93,12 @@ public record ElasticSpec(
                 "some");
     }
 
-    /** Whether its instances are servers of a cloud, and not containers on workers. */
+    /** Returns whether the instances are cloud servers rather than containers on workers. */
     public boolean isAbroad() {
         return member.isAbroad();
     }
 
-    /** Whether load balancers on workers lead to them. */
+    /** Returns whether load balancers on workers route traffic to the instances. */
     public boolean isFronted() {
         return !isAbroad() && vpn.isEmpty();
     }
@@ -139,10 +140,10 @@ public record ElasticSpec(
             int drainSeconds,
             ClientPolicy clients) {
 
-        /** The port that browsers take. */
+        /** The default HTTPS port. */
         public static final int TLS = 443;
 
-        /** What is spoken. */
+        /** The protocol to load-balance. */
         public enum Protocol {
             HTTP,
             TCP
@@ -202,18 +203,18 @@ public record ElasticSpec(
 
         /** When existing instances are replaced. */
         public enum Mode {
-            /** Never: only instances that are made anyway are new. */
+            /** Never: only newly created instances use the new template. */
             LAZY,
-            /** At once, one after the other. */
+            /** Immediately, one after another. */
             ROLLING
         }
 
-        /** The same for all at once. */
+        /** Returns a copy without a canary phase. */
         public Rollout whole() {
             return new Rollout(mode, surge, readySeconds, 0, unavailable, rebalance);
         }
 
-        /** Nothing is replaced that runs. */
+        /** A policy that never replaces running instances. */
         public static final Rollout LAZY = new Rollout(Mode.LAZY, 1, 10, 0);
 
         public Rollout {

@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-/** A host and a port. */
+/** A validated network address: a host name or IP address, and a port. */
 public record Endpoint(String host, int port) {
 
     public Endpoint {

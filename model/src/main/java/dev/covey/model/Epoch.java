@@ -1,11 +1,11 @@
 package dev.covey.model;
 
 /**
- * The reign of one active master, compared by incarnation, then term. Every write, effect and order
- * of a controller carries it; lower ones are refused.
+ * The fencing token of one leader term, ordered by incarnation, then term. Every controller write,
+ * effect and message to an agent carries it; lower epochs are rejected.
  *
- * @param incarnation rises with every restore, forced recovery and promotion; from 1
- * @param term rises with each claim and is at least the Raft term; from 1
+ * @param incarnation increases with every restore, forced recovery and promotion; from 1
+ * @param term increases with each claim and is at least the Raft term; from 1
  */
 public record Epoch(long incarnation, long term) implements Comparable<Epoch> {
 

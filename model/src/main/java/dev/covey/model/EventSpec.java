@@ -1,15 +1,15 @@
 package dev.covey.model;
 
 /**
- * One line of what happened.
+ * An entry in the cluster's event log.
  *
- * @param subject key of the resource it is about, such as {@code node/…}; may be empty
- * @param reason a stable word, such as {@code node_lost}
+ * @param subject key of the affected resource, such as {@code node/…}; may be empty
+ * @param reason a stable code, such as {@code node_lost}
  */
 public record EventSpec(Severity severity, String reason, String subject, String text)
         implements Spec {
 
-    /** How much it should trouble anyone. */
+    /** How serious an event is. */
     public enum Severity {
         NOTICE,
         WARNING,

@@ -1,11 +1,12 @@
 package dev.covey.model;
 
 /**
- * How much of a machine an instance gets. It never changes: instances were placed by it.
+ * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on
+ * it.
  *
- * @param cpuMillis thousandths of a processor, which it never exceeds
- * @param memoryBytes which it never exceeds
- * @param diskBytes that are kept free for it
+ * @param cpuMillis CPU limit in thousandths of a core
+ * @param memoryBytes memory limit
+ * @param diskBytes reserved disk space
  */
 public record FlavorSpec(int cpuMillis, long memoryBytes, long diskBytes) implements Spec {
 

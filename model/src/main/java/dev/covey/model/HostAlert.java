@@ -33,7 +33,7 @@ public record HostAlert(Cause cause, String text) {
                 .map(cause -> new HostAlert(cause, text));
     }
 
-    /** Says what an administrator can do about it. */
+    /** Returns advice for the administrator. */
     public String remedy() {
         return switch (cause) {
             case MACHINE_PAUSED ->

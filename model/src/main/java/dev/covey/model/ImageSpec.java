@@ -1,19 +1,20 @@
 package dev.covey.model;
 
 /**
- * What instances are made from. Its content lies on the disks of masters, not in the database.
+ * An image from which instances are created. Its content is stored on the masters' disks, not in
+ * the database.
  *
  * @param digest SHA-256 of the content, hexadecimal
- * @param bytes how long it is
- * @param layout what the file is
- * @param whole whether all of it has arrived
+ * @param bytes size of the content
+ * @param layout the file format
+ * @param whole whether the upload is complete
  */
 public record ImageSpec(String digest, long bytes, Layout layout, boolean whole) implements Spec {
 
-    /** The largest that is taken: 64 GiB. */
+    /** Maximum image size: 64 GiB. */
     public static final long MOST_BYTES = 64L << 30;
 
-    /** What a file can be. */
+    /** The supported file formats. */
     public enum Layout {
         /** A tar of the kind that {@code docker save} and {@code podman save} write. */
         ARCHIVE,
@@ -26,7 +27,7 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean whole)
         Check.range("bytes", bytes, 1, MOST_BYTES);
     }
 
-    /** The same, now that all of it is there. */
+    /** Returns a copy marked as completely uploaded. */
     public ImageSpec arrived() {
         return new ImageSpec(digest, bytes, layout, true);
     }

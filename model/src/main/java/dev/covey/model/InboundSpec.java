@@ -6,13 +6,13 @@ import java.util.List;
  * An entry point into the VPN on one worker.
  *
  * @param node id of the worker
- * @param route id of the route it is in; empty for none
- * @param masquerade the TLS 1.3 site whose face it wears, {@code HOST} or {@code HOST:PORT}
- * @param blockTorrents refuses BitTorrent
- * @param privateKey sealed X25519 key of Reality
- * @param publicKey base64url, what clients are given
+ * @param route id of its route; empty for none
+ * @param masquerade the TLS 1.3 site that it masquerades as, {@code HOST} or {@code HOST:PORT}
+ * @param blockTorrents whether to block BitTorrent
+ * @param privateKey the sealed X25519 key for Reality
+ * @param publicKey the key for clients, in base64url
  * @param shortIds 1-8 Reality short ids, each 2-16 hexadecimal digits
- * @param allowedNetworks at most 32 private address ranges (CIDR) that its users may reach
+ * @param allowedNetworks at most 32 address ranges (CIDR) that its users may reach
  */
 public record InboundSpec(
         String node,
@@ -27,7 +27,7 @@ public record InboundSpec(
         List<String> allowedNetworks)
         implements Spec {
 
-    /** What is spoken. */
+    /** The supported VPN protocols. */
     public enum Protocol {
         VLESS_REALITY
     }
@@ -54,7 +54,7 @@ public record InboundSpec(
         return Endpoint.parse("masquerade", masquerade, 443);
     }
 
-    /** The same inbound in another route; empty for none. */
+    /** Returns a copy in the given route; empty for none. */
     public InboundSpec inRoute(String other) {
         return new InboundSpec(
                 node,

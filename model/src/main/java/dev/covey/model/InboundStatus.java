@@ -38,7 +38,7 @@ public record InboundStatus(
                 .isPresent();
     }
 
-    /** The life of an inbound. Only active ones are shown to users. */
+    /** The lifecycle states of an inbound. Only active inbounds are shown to users. */
     public enum State implements StateWord {
         PENDING,
         ACTIVE,

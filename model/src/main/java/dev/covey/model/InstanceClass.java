@@ -1,15 +1,17 @@
 package dev.covey.model;
 
-/** What becomes of an instance when nothing is heard of its worker any more. */
+/** The failover policy of an instance: what happens when its worker becomes unreachable. */
 public enum InstanceClass {
-    /** It goes on there, and is never started elsewhere: what is on its disk is nowhere else. */
+    /** Stays on its worker and is never rescheduled, because its disk exists only there. */
     KEEP,
-    /** It goes on there, and another is started elsewhere; when the worker is back, one goes. */
+    /**
+     * Keeps running while a replacement starts elsewhere; one is removed when the worker returns.
+     */
     REPLICA,
-    /** It must never run twice: it is stopped there before it is started elsewhere. */
+    /** Never runs twice: it is stopped on the old worker before it starts on another. */
     SINGLETON;
 
-    /** Whether another worker may get it when its own is lost. */
+    /** Returns whether the instance may be rescheduled when its worker is lost. */
     public boolean moves() {
         return this != KEEP;
     }

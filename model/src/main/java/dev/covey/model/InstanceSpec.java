@@ -7,19 +7,19 @@ import java.util.Optional;
 public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudServerSpec {
 
     /**
-     * Where it may be placed.
+     * Constraints on where the scheduler may place an instance.
      *
-     * @param node id of the only worker it may be on; empty for any
-     * @param zone the only one it may be in; empty for any
-     * @param apart a word; no worker gets two instances with the same one; empty for none
-     * @param together a word; instances with the same one share a worker; empty for none
-     * @param prefer id of the worker that it is on whenever that can take it; empty for none
+     * @param node id of the required worker; empty for any
+     * @param zone the required zone; empty for any
+     * @param apart anti-affinity group, whose instances never share a worker; empty for none
+     * @param together affinity group, whose instances share a worker; empty for none
+     * @param prefer id of the worker to use whenever it can run the instance; empty for none
      */
     record Wish(String node, String zone, String apart, String together, String prefer) {
-        /** Anywhere. */
+        /** No constraints. */
         public static final Wish NONE = new Wish("", "", "", "");
 
-        /** One without a preference. */
+        /** Creates constraints without a preferred worker. */
         public Wish(String node, String zone, String apart, String together) {
             this(node, zone, apart, together, "");
         }
@@ -99,12 +99,15 @@ public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudSe
         };
     }
 
-    /** Whether it is a server of a cloud, and not a container on a worker. */
+    /** Returns whether this is a cloud server rather than a container on a worker. */
     default boolean isAbroad() {
         return this instanceof CloudServerSpec;
     }
 
-    /** Whether an instance can be given this: a text that is not endless. */
+    /**
+     * Returns whether a string is valid as an argument or variable: at most 4096 characters, no
+     * NUL.
+     */
     static boolean isText(String value) {
         return value.length() <= ContainerSpec.MAX_TEXT_LENGTH && value.indexOf('\0') < 0;
     }

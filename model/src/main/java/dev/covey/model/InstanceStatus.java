@@ -1,35 +1,38 @@
 package dev.covey.model;
 
 /**
- * How an instance is.
+ * The observed state and placement of an instance.
  *
- * @param node id of the worker that it was given to; empty while there is none
- * @param why one sentence
- * @param before id of the worker that it was taken from last; empty if it never was
+ * @param node id of the assigned worker; empty while unscheduled
+ * @param why the reason for the state, in one sentence
+ * @param before id of the previous worker; empty if it was never moved
  */
 public record InstanceStatus(State state, String node, String why, String before)
         implements Status {
 
-    /** One that was never on another worker. */
+    /** Creates the status of an instance that was never moved. */
     public InstanceStatus(State state, String node, String why) {
         this(state, node, why, "");
     }
 
-    /** The life of an instance. */
+    /** The lifecycle states of an instance. */
     public enum State implements StateWord {
-        /** No worker has it yet, or its worker makes it ready. */
+        /** Not scheduled yet, or being prepared by its worker. */
         PENDING,
         RUNNING,
         STOPPED,
         FAILED,
-        /** A singleton that ends on its worker, and is started on another when it surely has. */
+        /**
+         * A singleton that is stopping, and starts on another worker once it has certainly stopped.
+         */
         MOVING,
         /**
-         * Its worker is not heard from: it may be running. A singleton is given no more time there.
+         * Its worker is unreachable, so it may still be running. A singleton's lease is not
+         * renewed.
          */
         UNREACHABLE;
 
-        /** Whether a singleton is given no more time on its worker. */
+        /** Returns whether a singleton's lease on its worker is no longer renewed. */
         public boolean isWithdrawn() {
             return this == MOVING || this == UNREACHABLE;
         }

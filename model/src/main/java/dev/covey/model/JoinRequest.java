@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A machine that has shown a join string which needs an administrator's approval.
+ * A machine's request to join with a join string that requires an administrator's approval.
  *
- * @param id that the administrator names; never that of a node
- * @param name that it wants; may be empty
- * @param keyPin SHA-256 of its public key, hex: what both sides compare, and by which it is known
- *     when it asks again
- * @param from the address that it asked from
- * @param expiresAt cluster time; after it, the machine must ask again
- * @param decidedBy the administrator; empty while nobody has
+ * @param id the request's id; never a node id
+ * @param name the requested node name; may be empty
+ * @param keyPin hex SHA-256 of the machine's public key, which both sides compare and which
+ *     identifies it on retries
+ * @param from the source address
+ * @param expiresAt cluster time after which the machine must send a new request
+ * @param decidedBy the administrator; empty while pending
  */
 public record JoinRequest(
         String id,
@@ -27,10 +27,10 @@ public record JoinRequest(
         Decision decision,
         String decidedBy) {
 
-    /** How long a machine may wait, if its join string is good for so long. */
+    /** How long a request is valid, unless its join string expires first. */
     public static final Duration LASTS = Duration.ofHours(1);
 
-    /** What the administrator said. */
+    /** The administrator's decision. */
     public enum Decision {
         WAITING,
         APPROVED,
@@ -45,17 +45,17 @@ public record JoinRequest(
         Check.text("from", from, 1, 64);
     }
 
-    /** Whether it still counts. */
+    /** Returns whether the request has not expired yet. */
     public boolean standsAt(Instant now) {
         return now.isBefore(expiresAt);
     }
 
-    /** The same, decided. */
+    /** Returns a copy with the given decision. */
     public JoinRequest decided(Decision other, String by) {
         return new JoinRequest(id, name, roles, links, keyPin, from, expiresAt, other, by);
     }
 
-    /** What a person calls it. */
+    /** Returns the name to display, or the id if there is none. */
     public String title() {
         return name.isEmpty() ? id : name;
     }

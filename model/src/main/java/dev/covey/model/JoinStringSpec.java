@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * A permission to join; the secret itself is never stored.
+ * The stored form of a join string, which lets machines join the cluster. The secret itself is
+ * never stored.
  *
  * @param secretHash hex SHA-256 of the secret
  * @param uses how many machines may join with it, 1-1000
- * @param cidr where joiners must come from; empty for anywhere
- * @param admission whether an administrator must say yes to each machine
+ * @param cidr allowed source addresses; empty for any
+ * @param admission whether an administrator must approve each machine
  */
 public record JoinStringSpec(
         Set<Role> roles,
@@ -20,7 +21,7 @@ public record JoinStringSpec(
         Admission admission)
         implements Spec {
 
-    /** How a machine with the secret gets in. */
+    /** Whether a machine with the secret is admitted immediately or after approval. */
     public enum Admission {
         AT_ONCE,
         APPROVED
@@ -31,17 +32,17 @@ public record JoinStringSpec(
         roles = Set.copyOf(roles);
         Check.range("uses", uses, 1, 1000);
         Check.text("cidr", cidr, 0, 64);
-        // Rows that were written before there was a choice let in at once.
+        // Rows written before this field existed need no approval.
         admission = admission == null ? Admission.AT_ONCE : admission;
     }
 
-    /** One that lets in at once. */
+    /** Creates a join string that needs no approval. */
     public static JoinStringSpec atOnce(
             Set<Role> roles, String secretHash, Instant expiresAt, int uses, String cidr) {
         return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE);
     }
 
-    /** Whether an administrator must say yes. */
+    /** Returns whether an administrator must approve each machine. */
     public boolean approval() {
         return admission == Admission.APPROVED;
     }

@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What became of a join string; written in the transaction that lets a machine in, or that has it
- * wait.
+ * The uses of a join string, written in the transaction that admits a machine or queues its
+ * request.
  *
  * @param usedBy ids of the nodes that joined with it
- * @param requests of machines that wait for approval, or were answered and have not come back
+ * @param requests requests that are pending, or decided but not yet collected by the machine
  */
 public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) implements Status {
 
-    /** Nobody has come. */
+    /** The status of an unused join string. */
     public static final JoinStringStatus NONE = new JoinStringStatus(List.of(), List.of());
 
-    /** How many machines may wait at a time with one join string. */
+    /** Maximum number of open requests per join string. */
     public static final int MOST_REQUESTS = 16;
 
     public JoinStringStatus {
@@ -26,12 +26,12 @@ public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) 
         Check.most("requests", requests.size(), MOST_REQUESTS);
     }
 
-    /** Used by these nodes, with nobody waiting. */
+    /** Creates a status with these uses and no requests. */
     public static JoinStringStatus of(List<String> usedBy) {
         return new JoinStringStatus(usedBy, List.of());
     }
 
-    /** The same, used by one more node. */
+    /** Returns a copy that records a use by the node. */
     public JoinStringStatus with(String node) {
         return usedBy.contains(node)
                 ? this
@@ -39,13 +39,13 @@ public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) 
                         Stream.concat(usedBy.stream(), Stream.of(node)).toList(), requests);
     }
 
-    /** The same, not used by that node. */
+    /** Returns a copy without the node's use. */
     public JoinStringStatus without(String node) {
         return new JoinStringStatus(
                 usedBy.stream().filter(id -> !id.equals(node)).toList(), requests);
     }
 
-    /** The same with other requests. */
+    /** Returns a copy with the given requests. */
     public JoinStringStatus asking(List<JoinRequest> others) {
         return new JoinStringStatus(usedBy, others);
     }

@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /**
- * Who can log in to an instance. The private half is with its owner and was never here.
+ * An SSH public key for logging in to instances. Covey never sees the private key.
  *
  * @param publicKey one line as in {@code authorized_keys} (sshd(8)), without options
  */

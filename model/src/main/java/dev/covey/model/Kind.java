@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Every kind of resource, with the words under which it is stored and served. */
+/** The kinds of resources, with their names in store keys and REST paths. */
 public enum Kind {
     CLUSTER("clusters", ClusterSpec.class, ClusterStatus.class),
     NODE("nodes", NodeSpec.class, NodeStatus.class),
@@ -30,7 +30,7 @@ public enum Kind {
     TOKEN("tokens", TokenSpec.class, NoStatus.class),
     AUDIT("audit", AuditSpec.class, NoStatus.class);
 
-    /** Those that belong to something else, or only ever happen. */
+    /** Kinds without unique names: dependent resources and log entries. */
     private static final Set<Kind> UNNAMED =
             EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
 

@@ -4,14 +4,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One address under which a node is reached.
+ * One of up to eight addresses at which other nodes can reach a node.
  *
  * @param number 0-7
- * @param priority 0-255; the highest number wins
+ * @param priority 0-255; the highest is preferred
  */
 public record Link(int number, String address, int priority) {
 
-    /** The highest number. */
+    /** The highest link number. */
     public static final int LAST = 7;
 
     private static final Pattern TEXT = Pattern.compile("([^,]+)(?:,priority=([0-9]{1,3}))?");

@@ -26,11 +26,11 @@ public record LoadBalancerSpec(
         implements Spec {
 
     /**
-     * An instance behind it.
+     * A backend of the load balancer.
      *
-     * @param instance id
-     * @param at where its worker is reached, with the port that leads to it
-     * @param leaving whether it gets no new connections
+     * @param instance id of the instance
+     * @param at its worker's address and the published port
+     * @param leaving whether it is draining and gets no new connections
      */
     public record Member(String instance, Endpoint at, boolean leaving) {
         public Member {
@@ -39,10 +39,10 @@ public record LoadBalancerSpec(
     }
 
     /**
-     * A domain with a certificate.
+     * A domain whose certificate the load balancer serves.
      *
-     * @param domain id
-     * @param generation of it; another may have another certificate
+     * @param domain id of the domain
+     * @param generation the domain's generation, which changes with its certificate
      */
     public record Shown(String domain, long generation) {}
 
@@ -64,7 +64,7 @@ public record LoadBalancerSpec(
         this(cluster, node, entrance, members, domains, account, Optional.empty());
     }
 
-    /** The same on another worker. */
+    /** Returns a copy for another worker. */
     public LoadBalancerSpec on(String other) {
         return new LoadBalancerSpec(cluster, other, entrance, members, domains, account, drain);
     }
@@ -79,7 +79,7 @@ public record LoadBalancerSpec(
         return drain.filter(current -> current.phase() == phase).isPresent();
     }
 
-    /** Where it listens. */
+    /** Returns the ports that it listens on. */
     public List<Integer> ports() {
         return domains.isEmpty()
                 ? List.of(entrance.port().orElseThrow())

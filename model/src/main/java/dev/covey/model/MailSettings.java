@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How a cluster sends mail, and to whom.
+ * The SMTP server and recipients of the cluster's emails.
  *
- * @param server the mail server's name or address
- * @param user to log in as; empty for no login
- * @param password sealed; absent for no login
+ * @param server host name or address of the SMTP server
+ * @param user the login name; empty for no authentication
+ * @param password sealed; absent for no authentication
  * @param from the sender's address
- * @param to the addresses that get codes and alarms
+ * @param to recipients of confirmation codes and alarms
  */
 public record MailSettings(
         String server,
@@ -25,14 +25,14 @@ public record MailSettings(
     private static final int MOST_RECIPIENTS = 20;
     private static final int LONGEST_ADDRESS = 254;
 
-    /** Without quotes, comments and blanks: what is left cannot end a command or a header. */
+    /** Excludes quotes, comments and whitespace to prevent SMTP command and header injection. */
     private static final Pattern ADDRESS =
             Pattern.compile(
                     "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|::1");
 
-    /** What protects the way to the server. */
+    /** How the connection to the SMTP server is encrypted. */
     public enum Security {
         STARTTLS(587),
         TLS(465),
@@ -44,7 +44,7 @@ public record MailSettings(
             this.port = port;
         }
 
-        /** The port where servers usually expect it. */
+        /** Returns the default port for this mode. */
         public int port() {
             return port;
         }

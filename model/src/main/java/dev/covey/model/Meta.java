@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Who a resource is.
+ * The metadata that every resource has.
  *
- * @param id unique forever within its kind
- * @param name a label people use; unique within its kind, may change
- * @param generation raised by one with every change of the specification; starts at 1
+ * @param id unique within its kind and never reused
+ * @param name display name; unique within its kind, may change
+ * @param generation starts at 1 and is incremented on every change of the spec
  * @param createdAt cluster time
  * @param labels at most 32, keys and values at most 63 characters
  */
@@ -29,22 +29,22 @@ public record Meta(
                 });
     }
 
-    /** A first generation without labels. */
+    /** Creates metadata at generation 1, without labels. */
     public static Meta first(String id, String name, Instant createdAt) {
         return new Meta(id, name, 1, createdAt, Map.of());
     }
 
-    /** The same identity, one generation on. */
+    /** Returns a copy with the next generation. */
     public Meta next() {
         return new Meta(id, name, generation + 1, createdAt, labels);
     }
 
-    /** The same identity under another name. */
+    /** Returns a copy with the given name. */
     public Meta named(String other) {
         return new Meta(id, other, generation, createdAt, labels);
     }
 
-    /** The same identity with other labels. */
+    /** Returns a copy with the given labels. */
     public Meta labelled(Map<String, String> others) {
         return new Meta(id, name, generation, createdAt, others);
     }

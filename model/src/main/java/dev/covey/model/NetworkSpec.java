@@ -1,10 +1,9 @@
 package dev.covey.model;
 
 /**
- * A private network of instances, on whatever workers they are.
+ * A private network that connects instances across workers.
  *
- * @param range where its addresses are, such as {@code 10.200.0.0/16}; no other network has some of
- *     them
+ * @param range its address range, such as {@code 10.200.0.0/16}; never overlaps another network
  */
 public record NetworkSpec(String range) implements Spec {
 
@@ -12,7 +11,7 @@ public record NetworkSpec(String range) implements Spec {
         range = Subnet.parse(range).toString();
     }
 
-    /** The same, to reckon with. */
+    /** Returns the parsed address range. */
     public Subnet subnet() {
         return Subnet.parse(range);
     }

@@ -1,4 +1,4 @@
 package dev.covey.model;
 
-/** The status of kinds that have none. */
+/** The placeholder status type for resource kinds without a status. */
 public record NoStatus() implements Status {}

@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One machine of the cluster. Its identity is its id and key; all else may change.
+ * The configuration of one machine in the cluster. Its id and key identify it; everything else may
+ * change.
  *
- * @param zone failure domain; empty when not told
- * @param links where other nodes reach it, link0 first; at least one
- * @param publicAddress what users dial
+ * @param zone failure domain; empty if unset
+ * @param links addresses for other nodes, link0 first; at least one
+ * @param publicAddress the address that VPN users connect to
  * @param keyPin SHA-256 of the node's public key (SubjectPublicKeyInfo), hex; pinned at join
  * @param coefficientMilli load coefficient in thousandths: 2000 counts traffic twice
- * @param standInSeconds how long another master must be lost before this worker takes its place;
- *     absent: it never does
+ * @param standInSeconds how long a master must be lost before this worker replaces it; absent for
+ *     never
  */
 public record NodeSpec(
         Set<Role> roles,
@@ -28,13 +29,13 @@ public record NodeSpec(
         Optional<Integer> standInSeconds)
         implements Spec {
 
-    /** The shortest time that {@code standInSeconds} may be. */
+    /** Minimum value of {@code standInSeconds}. */
     public static final int LEAST_STAND_IN = 10;
 
-    /** The longest time that {@code standInSeconds} may be: a week. */
+    /** Maximum value of {@code standInSeconds}: one week. */
     public static final int MOST_STAND_IN = 7 * 24 * 3600;
 
-    /** What a node may be given. */
+    /** Whether a node may be assigned work. */
     public enum Availability {
         ACTIVE,
         DRAINED,
@@ -66,7 +67,7 @@ public record NodeSpec(
                 s -> Check.range("standInSeconds", s, LEAST_STAND_IN, MOST_STAND_IN));
     }
 
-    /** One that takes no master's place. */
+    /** Creates the spec of a node that is not a stand-in. */
     public NodeSpec(
             Set<Role> roles,
             String zone,
@@ -121,7 +122,7 @@ public record NodeSpec(
                 .address();
     }
 
-    /** The same node with other roles. */
+    /** Returns a copy with the given roles. */
     public NodeSpec withRoles(Set<Role> others) {
         return new NodeSpec(
                 others,
@@ -135,7 +136,7 @@ public record NodeSpec(
                 standInSeconds);
     }
 
-    /** The same node, reached elsewhere. */
+    /** Returns a copy with the given links. */
     public NodeSpec withLinks(List<Link> others) {
         return new NodeSpec(
                 roles,
@@ -149,7 +150,7 @@ public record NodeSpec(
                 standInSeconds);
     }
 
-    /** The same node with another key. */
+    /** Returns a copy with the given key pin. */
     public NodeSpec withKeyPin(String other) {
         return new NodeSpec(
                 roles,
@@ -163,7 +164,7 @@ public record NodeSpec(
                 standInSeconds);
     }
 
-    /** The same node with another availability. */
+    /** Returns a copy with the given availability. */
     public NodeSpec withAvailability(Availability other) {
         return new NodeSpec(
                 roles,
@@ -177,7 +178,7 @@ public record NodeSpec(
                 standInSeconds);
     }
 
-    /** The same node, taking a master's place when one is lost for so long; 0: never. */
+    /** Returns a copy that stands in for a master lost for this many seconds; 0 means never. */
     public NodeSpec standingIn(int seconds) {
         return new NodeSpec(
                 roles,

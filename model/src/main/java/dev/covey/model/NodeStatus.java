@@ -4,19 +4,19 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How a node is; written by the membership controller. Live figures (CPU, traffic) are not here:
- * they never enter the log.
+ * The observed state of a node, written by the membership controller. Live metrics (CPU, traffic)
+ * are never stored.
  *
- * @param since cluster time of the last change of state
- * @param why one sentence
- * @param version of Covey on the node; empty until it first reported
+ * @param since cluster time of the last state change
+ * @param why the reason for the state, in one sentence
+ * @param version the node's Covey version; empty until its first report
  * @param warnings such as "Xray is missing: …" or a stepped clock
  */
 public record NodeStatus(
         State state, Instant since, String why, String version, List<String> warnings)
         implements Status {
 
-    /** The life of a node. */
+    /** The lifecycle states of a node. */
     public enum State implements StateWord {
         JOINING,
         READY,

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A long job that was asked for.
+ * A request to run a long-running job, such as a backup or connecting a node.
  *
  * @param type such as {@code node-connect}
- * @param subject what it is about, for people
- * @param parameters what it needs to be carried out; never a secret
- * @param attempt raised by retry; from 1
- * @param cancelled true once cancelling was asked for
- * @param confirmation the code that it needs first, if it does
+ * @param subject display name of the target
+ * @param parameters the job's inputs; never secrets
+ * @param attempt starts at 1 and is incremented on retry
+ * @param cancelled true once cancellation was requested
+ * @param confirmation the code required before it starts, if any
  */
 public record OperationSpec(
         String type,
@@ -24,10 +24,12 @@ public record OperationSpec(
         Optional<Confirmation> confirmation)
         implements Spec {
 
-    /** The type of operation that moves the management to another node, and locks the topology. */
+    /**
+     * The type of operation that moves the control plane to another node. It locks the topology.
+     */
     public static final String MASTER_SWAP = "master-swap";
 
-    /** The type of operation that gives a lost master's place to a worker; it locks as well. */
+    /** The type of operation that replaces a lost master with a worker. It locks the topology. */
     public static final String MASTER_STAND_IN = "master-stand-in";
 
     private static final Set<String> OF_MASTERS = Set.of(MASTER_SWAP, MASTER_STAND_IN);
@@ -35,7 +37,7 @@ public record OperationSpec(
     private static final String SUCCESSOR = "node";
     private static final String PREDECESSOR = "from";
 
-    /** One that needs no code, before its first attempt. */
+    /** Creates the first attempt of an operation that needs no confirmation. */
     public static OperationSpec of(
             String type, String subject, String actor, Map<String, String> parameters) {
         return new OperationSpec(type, subject, actor, parameters, 1, false, Optional.empty());
@@ -47,17 +49,17 @@ public record OperationSpec(
         Check.range("attempt", attempt, 1, 1000);
     }
 
-    /** The parameters of a swap or stand-in: the ids of who takes over, and from whom. */
+    /** Returns the parameters of a swap or stand-in: the ids of the new and the old master. */
     public static Map<String, String> swap(String successor, String predecessor) {
         return Map.of(SUCCESSOR, successor, PREDECESSOR, predecessor);
     }
 
-    /** Of a swap or stand-in, the id of the node that takes over. */
+    /** Returns the id of the new master in a swap or stand-in. */
     public Optional<String> successor() {
         return swapped(SUCCESSOR);
     }
 
-    /** Of a swap or stand-in, the id of the master whose place is taken. */
+    /** Returns the id of the replaced master in a swap or stand-in. */
     public Optional<String> predecessor() {
         return swapped(PREDECESSOR);
     }
@@ -68,23 +70,23 @@ public record OperationSpec(
                 : Optional.empty();
     }
 
-    /** Whether it may not begin before its code is given. */
+    /** Returns whether the operation is waiting for its confirmation code. */
     public boolean awaitsCode() {
         return confirmation.filter(c -> !c.given()).isPresent();
     }
 
-    /** The same, to be stopped. */
+    /** Returns a copy with cancellation requested. */
     public OperationSpec stopped() {
         return new OperationSpec(type, subject, actor, parameters, attempt, true, confirmation);
     }
 
-    /** The same, to be tried once more. */
+    /** Returns a copy for the next attempt. */
     public OperationSpec again() {
         return new OperationSpec(
                 type, subject, actor, parameters, attempt + 1, false, confirmation);
     }
 
-    /** The same with another state of its code. */
+    /** Returns a copy with the given confirmation state. */
     public OperationSpec with(Confirmation other) {
         return new OperationSpec(
                 type, subject, actor, parameters, attempt, cancelled, Optional.of(other));

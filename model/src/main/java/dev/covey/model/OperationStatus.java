@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a long job goes; written by the operations controller.
+ * The progress of an operation, written by the operations controller.
  *
- * @param attempt the attempt of the specification that this status is about
+ * @param attempt the attempt that this status describes
  * @param stages in order; all are listed from the start
  * @param log the last lines, at most 200
- * @param result what came of it, such as the id of a node, or why it failed; empty until it ended
+ * @param result the result, such as a node id, or the reason for failure; empty until finished
  */
 public record OperationStatus(
         State state, int attempt, List<Stage> stages, List<String> log, String result)
@@ -18,7 +18,7 @@ public record OperationStatus(
 
     private static final int MOST_LINES = 200;
 
-    /** The life of an operation. */
+    /** The lifecycle states of an operation. */
     public enum State implements StateWord {
         PENDING,
         AWAITING_CODE,

@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A time of each week at which an elastic cluster has more instances, whatever they do. Written as
- * {@code mon-fri 08:00-18:00 6 Europe/Berlin}; without a zone it is UTC.
+ * A weekly time window that raises the minimum size of an elastic cluster, regardless of load.
+ * Written as {@code mon-fri 08:00-18:00 6 Europe/Berlin}; the default zone is UTC.
  *
- * @param first the first of some days in sequence
- * @param last of these days; a week may begin on any
- * @param from when it begins on each of them
- * @param to when it ends; on the next day if that is not later
- * @param least how many instances there are then, 1-100
+ * @param first the first day
+ * @param last the last day; the range may wrap around the week
+ * @param from the start time on each day
+ * @param to the end time; on the next day unless it is after the start
+ * @param least minimum number of instances, 1-100
  */
 public record Period(
         DayOfWeek first, DayOfWeek last, LocalTime from, LocalTime to, int least, ZoneId zone) {
@@ -39,7 +39,7 @@ public record Period(
         Check.range("schedules", least, 1, Scale.MOST_MEMBERS);
     }
 
-    /** Reads one. */
+    /** Parses the text form. */
     public static Period parse(String text) {
         Matcher parts = TEXT.matcher(text.strip());
         try {
@@ -55,7 +55,7 @@ public record Period(
                         ZoneId.of(zone));
             }
         } catch (DateTimeException e) {
-            // said below
+            // reported below
         }
         throw new ProblemException(
                 new Problem.Invalid(
@@ -70,7 +70,7 @@ public record Period(
         return DayOfWeek.of(number); // refuses 0
     }
 
-    /** Whether it is now. */
+    /** Returns whether the window contains the instant. */
     public boolean holds(Instant now) {
         ZonedDateTime there = now.atZone(zone);
         LocalTime time = there.toLocalTime();

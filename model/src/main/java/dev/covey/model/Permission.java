@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-/** What an administrator or token may do. */
+/** The access role of an administrator or API token. */
 public enum Permission {
     ADMIN,
     VIEWER

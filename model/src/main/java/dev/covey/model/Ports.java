@@ -3,12 +3,12 @@ package dev.covey.model;
 import java.util.Set;
 
 /**
- * Where a node listens.
+ * The ports that a node listens on.
  *
  * @param https console, API, joining, subscriptions
  * @param agents agents to masters, mutual TLS
  * @param raft between masters, mutual TLS
- * @param inbound proposed for the node's first inbound
+ * @param inbound suggested port for the node's first inbound
  */
 public record Ports(int https, int agents, int raft, int inbound) {
 
@@ -30,12 +30,12 @@ public record Ports(int https, int agents, int raft, int inbound) {
         return new Ports(base + 3, base + 4, base + 5, base + 6);
     }
 
-    /** All that the node itself may listen on, inbounds aside. */
+    /** Returns the ports reserved for the node itself, excluding inbounds. */
     public Set<Integer> own() {
         return Set.of(https, agents, raft);
     }
 
-    /** UDP: where a worker takes tunnels of networks, base + 7. */
+    /** Returns the UDP port for private network tunnels: base + 7. */
     public static int tunnels(Ports of) {
         return of.https() - 3 + TUNNELS_OFFSET;
     }

@@ -3,16 +3,16 @@ package dev.covey.model;
 import java.time.Duration;
 
 /**
- * Why something was refused. One exhaustive switch makes an HTTP answer of it, another an exit
- * code; nobody matches on the text. The text says what was expected, what was found, and what to
- * do.
+ * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches
+ * map it to an HTTP response and an exit code; code never matches on the message. The message
+ * states what was expected, what was found and what to do.
  */
 public sealed interface Problem {
 
-    /** The stable word that programs match on, such as {@code not_found}. */
+    /** Returns the stable, machine-readable code, such as {@code not_found}. */
     String code();
 
-    /** One or two sentences for a person. Never holds a secret. */
+    /** Returns one or two human-readable sentences, which never contain a secret. */
     String message();
 
     /** A value that is not allowed, whatever the state of the cluster. */
@@ -28,10 +28,10 @@ public sealed interface Problem {
         }
     }
 
-    /** A request that cannot be read at all: broken JSON, a mutilated frame, an unknown option. */
+    /** A request that cannot be parsed: invalid JSON, a corrupt frame or an unknown option. */
     record Malformed(String code, String message) implements Problem {}
 
-    /** What was named does not exist. */
+    /** The named resource does not exist. */
     record NotFound(Kind kind, String name) implements Problem {
         @Override
         public String code() {
@@ -44,7 +44,7 @@ public sealed interface Problem {
         }
     }
 
-    /** A name or place is taken. */
+    /** The name is already in use. */
     record AlreadyExists(Kind kind, String name) implements Problem {
         @Override
         public String code() {
@@ -59,7 +59,7 @@ public sealed interface Problem {
         }
     }
 
-    /** The thing moved since the caller read it ({@code If-Match}). */
+    /** The resource has changed since the caller read it ({@code If-Match}). */
     record Moved(Key key, long expected, long found) implements Problem {
         @Override
         public String code() {
@@ -76,7 +76,7 @@ public sealed interface Problem {
     /** The state of the cluster forbids it; {@code code} says which rule. */
     record Conflict(String code, String message) implements Problem {}
 
-    /** The caller is not known: no, wrong or expired credentials. */
+    /** The caller's credentials are missing, wrong or expired. */
     record Unauthenticated(String message) implements Problem {
         @Override
         public String code() {
@@ -84,10 +84,10 @@ public sealed interface Problem {
         }
     }
 
-    /** The caller is known but may not; {@code code} says which rule. */
+    /** The caller is authenticated but not authorized; {@code code} names the rule. */
     record Forbidden(String code, String message) implements Problem {}
 
-    /** A running operation holds the topology. */
+    /** A running operation has locked the topology. */
     record Locked(String operation, String message) implements Problem {
         @Override
         public String code() {
@@ -95,10 +95,13 @@ public sealed interface Problem {
         }
     }
 
-    /** A stated bound is reached. */
+    /** A documented limit has been reached. */
     record LimitReached(String code, String message) implements Problem {}
 
-    /** No quorum, no active master, or overload: ask again later. Nothing was done. */
+    /**
+     * There is no quorum or active master, or the server is overloaded. Nothing changed; retry
+     * later.
+     */
     record Unavailable(String message, Duration retryAfter) implements Problem {
         @Override
         public String code() {
@@ -121,6 +124,6 @@ public sealed interface Problem {
         }
     }
 
-    /** The world outside failed: a disk, a remote machine, a program. */
+    /** An external dependency failed: a disk, a remote machine or a program. */
     record Failed(String code, String message) implements Problem {}
 }

@@ -1,10 +1,10 @@
 package dev.covey.model;
 
 /**
- * A TCP port of an instance that its worker's addresses lead to.
+ * Maps a TCP port of a worker to a port of an instance.
  *
- * @param outside on the worker
- * @param inside of the instance
+ * @param outside the worker's port
+ * @param inside the instance's port
  */
 public record PublishedPort(int outside, int inside) {
     public PublishedPort {

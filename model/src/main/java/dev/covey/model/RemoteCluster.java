@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a linked cluster is asked from here.
+ * The addresses and credentials for calling a linked cluster's API.
  *
- * @param addresses where its masters serve the API, 1-8; the first that answers is asked
- * @param caDigest SHA-256 of its authority's certificate in DER, 64 lower-case hexadecimal digits
- * @param token sealed; absent once the cluster is archived: it is not asked any more
+ * @param addresses API addresses of its masters, 1-8; the first that responds is used
+ * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
+ * @param token the sealed API token; absent once the cluster is archived and no longer contacted
  */
 public record RemoteCluster(List<Endpoint> addresses, String caDigest, Optional<Sealed> token) {
 
@@ -25,12 +25,12 @@ public record RemoteCluster(List<Endpoint> addresses, String caDigest, Optional<
                 caDigest);
     }
 
-    /** Whether only its card is left here. */
+    /** Returns whether the cluster is archived: still listed, but no longer contacted. */
     public boolean archived() {
         return token.isEmpty();
     }
 
-    /** The same without what opens it. */
+    /** Returns an archived copy, without the token. */
     public RemoteCluster archive() {
         return new RemoteCluster(addresses, caDigest, Optional.empty());
     }

@@ -3,10 +3,10 @@ package dev.covey.model;
 import java.util.Optional;
 
 /**
- * One stored thing.
+ * A stored object, such as a node or user, with its metadata, desired state and observed state.
  *
- * @param revision of the specification's row; what {@code ETag} and {@code If-Match} carry
- * @param status absent until its controller has first written it
+ * @param revision revision of the spec row, used in {@code ETag} and {@code If-Match}
+ * @param status absent until its controller first writes it
  */
 public record Resource<S extends Spec, T extends Status>(
         Kind kind, Meta meta, S spec, Optional<T> status, long revision) {
@@ -16,7 +16,7 @@ public record Resource<S extends Spec, T extends Status>(
         return new Key(kind, meta.id());
     }
 
-    /** The name people use. */
+    /** Returns the display name. */
     public String name() {
         return meta.name();
     }

@@ -1,14 +1,16 @@
 package dev.covey.model;
 
-/** What a node does. */
+/** The roles that a node can have in the cluster. */
 public enum Role {
     MASTER,
     WORKER,
     WITNESS,
-    /** Beside {@link #MASTER}: one that follows from afar and is never given a vote. */
+    /**
+     * Combined with {@link #MASTER}: a remote master that replicates the database but never votes.
+     */
     OBSERVER;
 
-    /** True if a node with it holds the database, and may have a vote. */
+    /** Returns whether nodes with this role hold the database and may be voters. */
     public boolean mayVote() {
         return this != WORKER;
     }

@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-/** A named pool of inbounds: one line in the user's application. */
+/** A named pool of inbounds, shown as one entry in a VPN user's app. */
 public record RouteSpec(Algorithm algorithm) implements Spec {
 
     /** How one inbound of the pool is chosen for a user. */

@@ -1,9 +1,9 @@
 package dev.covey.model;
 
 /**
- * How a route is; written by the placement controller.
+ * The inbound counts of a route, written by a controller.
  *
- * @param inbounds how many are in it
- * @param live how many of them users are given
+ * @param inbounds number of inbounds in the route
+ * @param live number of those that are offered to users
  */
 public record RouteStatus(int inbounds, int live) implements Status {}

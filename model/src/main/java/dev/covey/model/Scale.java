@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How many instances an elastic cluster has.
+ * The autoscaling policy of an elastic cluster.
  *
- * @param least 1-100
- * @param most 1-100; the same as {@code least} for a fixed number
- * @param growAbove how busy they are, 0-1, above which there are to be more
- * @param shrinkBelow how busy below which there are to be fewer; less than {@code growAbove}
- * @param measure what makes them busy
- * @param full how much of that is all that one can do; 1 with {@link Measure#CPU}, which is a share
- * @param fixed how many there are whatever they do; 0 to go by their load
- * @param periods times at which there are to be more
+ * @param least minimum size, 1-100
+ * @param most maximum size, 1-100
+ * @param growAbove utilization, 0-1, above which to scale out
+ * @param shrinkBelow utilization below which to scale in; less than {@code growAbove}
+ * @param measure the metric to scale by
+ * @param full the metric's value for one fully loaded instance; 1 for {@link Measure#CPU}, which is
+ *     a fraction
+ * @param fixed a fixed size that overrides autoscaling; 0 for none
+ * @param periods weekly windows with a higher minimum size
  */
 public record Scale(
         int least,
@@ -26,19 +27,19 @@ public record Scale(
         int fixed,
         List<String> periods) {
 
-    /** More than any cluster has. */
+    /** Maximum number of instances in an elastic cluster. */
     static final int MOST_MEMBERS = 100;
 
     private static final int MOST_PERIODS = 16;
     private static final int FULLEST = 1_000_000;
 
-    /** What makes instances busy. */
+    /** The metric that utilization is computed from. */
     public enum Measure {
-        /** The processors of their flavor. */
+        /** CPU usage relative to the flavor's limit. */
         CPU,
-        /** Requests a second; without HTTP, new connections. */
+        /** Requests per second; for TCP, new connections per second. */
         REQUESTS,
-        /** Connections that are open at the same time. */
+        /** Concurrent connections. */
         CONNECTIONS;
 
         /** Reads {@code cpu}, {@code requests:N} or {@code connections:N}. */
@@ -86,13 +87,13 @@ public record Scale(
         }
     }
 
-    /** By their processors at any time. */
+    /** Creates a policy that scales by CPU, without schedules. */
     public Scale(int least, int most, double growAbove, double shrinkBelow) {
         this(least, most, growAbove, shrinkBelow, Measure.CPU, 1, 0, List.of());
     }
 
     /**
-     * With a measure as people write it.
+     * Creates a policy from the metric's text form.
      *
      * @param scaleBy see {@link #scaleBy}
      */
@@ -113,19 +114,19 @@ public record Scale(
     }
 
     /**
-     * The measure as people write it: {@code cpu}, {@code requests:100}, {@code connections:500}.
+     * Returns the metric's text form: {@code cpu}, {@code requests:100}, {@code connections:500}.
      */
     public String scaleBy() {
         String word = measure.name().toLowerCase(Locale.ROOT);
         return measure == Measure.CPU ? word : word + ":" + full;
     }
 
-    /** The number within the bounds that is nearest to another. */
+    /** Clamps a size to the minimum and maximum. */
     public int within(int size) {
         return Math.clamp(size, least, most);
     }
 
-    /** The same with the bounds of a moment. */
+    /** Returns a copy with the bounds in effect at an instant, given schedules and a fixed size. */
     public Scale at(Instant now) {
         int floor =
                 periods.stream()

@@ -3,11 +3,11 @@ package dev.covey.model;
 import java.util.List;
 
 /**
- * The part of a network that is on one worker, and how the others are reached from there.
+ * One worker's part of a private network, with the tunnels to other workers.
  *
- * @param network id
+ * @param network id of the network
  * @param node id of the worker
- * @param range of the whole network
+ * @param range address range of the whole network
  * @param peers ordered by key
  * @param neighbours all instances in the network, ordered by address
  */
@@ -18,9 +18,9 @@ public record SegmentSpec(
     /**
      * Another worker with instances in the same network.
      *
-     * @param key its public key for tunnels (WireGuard), base64
-     * @param at where it takes them, by UDP
-     * @param addresses of its instances, ascending
+     * @param key its WireGuard public key, base64
+     * @param at its UDP tunnel endpoint
+     * @param addresses addresses of its instances, ascending
      */
     public record Peer(String key, Endpoint at, List<String> addresses) {
         public Peer {

@@ -3,9 +3,9 @@ package dev.covey.model;
 import java.time.Instant;
 
 /**
- * A logged-in browser; its row id is the hash of the cookie's value.
+ * An administrator's console session. Its id is the hash of the session cookie.
  *
  * @param admin id of the administrator
- * @param csrfHash hex SHA-256 of the token that writes must repeat
+ * @param csrfHash hex SHA-256 of the CSRF token that writes must include
  */
 public record SessionSpec(String admin, String csrfHash, Instant expiresAt) implements Spec {}

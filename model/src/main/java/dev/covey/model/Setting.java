@@ -30,10 +30,10 @@ public record Setting(
         CONSOLE
     }
 
-    /** On any worker, with nothing. */
+    /** Runs on workers, without a network, key pair or user data. */
     public static final Setting NONE = new Setting("", "", "", "", Optional.empty());
 
-    /** What Nova takes. */
+    /** Maximum size of user data that OpenStack Nova accepts. */
     public static final int LONGEST_USER_DATA = 48 * 1024;
 
     private static final int LONGEST = 255;
@@ -69,18 +69,18 @@ public record Setting(
                 address);
     }
 
-    /** Whether it is a server of a cloud, and no worker runs it. */
+    /** Returns whether the instance is a cloud server rather than a container on a worker. */
     public boolean isAbroad() {
         return !cloud.isEmpty();
     }
 
-    /** The same with other user data. */
+    /** Returns a copy with the given user data. */
     public Setting with(Sealed other) {
         return new Setting(
                 cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
     }
 
-    /** The same with an address of its own. */
+    /** Returns a copy with the given IP address. */
     public Setting at(String own) {
         return new Setting(cloud, network, own, keypair, userData, privileges, cpuReporting);
     }

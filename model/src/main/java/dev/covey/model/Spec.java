@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-/** What the owner of a resource wants; written by the API's commands only. */
+/** The desired state of a resource, as declared by its owner. */
 public sealed interface Spec
         permits ClusterSpec,
                 NodeSpec,

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a cluster is reached whichever master is active. What is absent is not used.
+ * The optional addresses at which clients reach the cluster regardless of which master is active.
  *
  * @param virtualIp an address that the active master holds
- * @param dnsName a name that leads to the masters
- * @param balancer what stands in front of the masters
- * @param dnsZone that the masters answer for themselves
+ * @param dnsName a name that resolves to the masters
+ * @param balancer an external load balancer in front of the masters
+ * @param dnsZone a zone that the masters serve themselves
  */
 public record StableAddress(
         Optional<VirtualIp> virtualIp,
@@ -23,27 +23,27 @@ public record StableAddress(
             new StableAddress(
                     Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** The same with another virtual IP, or none. */
+    /** Returns a copy with the given virtual IP, or none. */
     public StableAddress withVirtualIp(Optional<VirtualIp> other) {
         return new StableAddress(other, dnsName, balancer, dnsZone);
     }
 
-    /** The same with another name, or none. */
+    /** Returns a copy with the given DNS name, or none. */
     public StableAddress withDnsName(Optional<DnsName> other) {
         return new StableAddress(virtualIp, other, balancer, dnsZone);
     }
 
-    /** The same with another load balancer, or none. */
+    /** Returns a copy with the given load balancer, or none. */
     public StableAddress withBalancer(Optional<Endpoint> other) {
         return new StableAddress(virtualIp, dnsName, other, dnsZone);
     }
 
-    /** The same with another zone, or none. */
+    /** Returns a copy with the given DNS zone, or none. */
     public StableAddress withDnsZone(Optional<DnsZone> other) {
         return new StableAddress(virtualIp, dnsName, balancer, other);
     }
 
-    /** What leads to a master itself, whatever the port. */
+    /** Returns the hosts that point directly at a master, and so work for every port. */
     public List<String> direct() {
         return Stream.of(
                         virtualIp.map(VirtualIp::address),
@@ -54,7 +54,7 @@ public record StableAddress(
                 .toList();
     }
 
-    /** Every name and address that clients dial, so that a certificate must have it. */
+    /** Returns every host that clients connect to, which certificates must cover. */
     public List<String> hosts() {
         return Stream.of(
                         direct().stream(),
@@ -64,7 +64,7 @@ public record StableAddress(
                 .toList();
     }
 
-    /** Where the API is, given the port on which masters have it. */
+    /** Returns the API endpoints, given the masters' API port. */
     public List<Endpoint> endpoints(int port) {
         return Stream.concat(
                         direct().stream().map(host -> new Endpoint(host, port)), balancer.stream())

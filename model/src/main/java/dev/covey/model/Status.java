@@ -1,6 +1,6 @@
 package dev.covey.model;
 
-/** What was seen of a resource; each kind's status has exactly one writer. */
+/** The observed state of a resource. Each kind's status has exactly one writer. */
 public sealed interface Status
         permits ClusterStatus,
                 NodeStatus,

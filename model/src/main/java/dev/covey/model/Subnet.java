@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * A range of private IPv4 addresses (RFC 1918). The first address is that of the range itself, the
- * second its gateway's, the last is for all.
+ * The private IPv4 range (RFC 1918) of an instance network. The network address, the gateway after
+ * it and the broadcast address are reserved.
  *
- * @param first as a number
- * @param bits how many of its bits are the same for all of them, 16-28
+ * @param first the network address as an integer
+ * @param bits the prefix length, 16-28
  */
 public record Subnet(int first, int bits) {
 
@@ -30,7 +30,7 @@ public record Subnet(int first, int bits) {
         return address >>> 24 == 10 || address >>> 20 == 0xac1 || address >>> 16 == 0xc0a8;
     }
 
-    /** Reads one such as {@code 10.200.0.0/16}. */
+    /** Parses CIDR notation, such as {@code 10.200.0.0/16}. */
     public static Subnet parse(String text) {
         Check.that(
                 text.matches("([0-9]{1,3}\\.){3}[0-9]{1,3}/[0-9]{1,2}"),
@@ -58,7 +58,7 @@ public record Subnet(int first, int bits) {
                 .collect(Collectors.joining("."));
     }
 
-    /** How many instances fit in. */
+    /** Returns the number of addresses available to instances. */
     public int room() {
         return (1 << (32 - bits)) - 3;
     }
@@ -72,12 +72,12 @@ public record Subnet(int first, int bits) {
         return text(first + 2 + number);
     }
 
-    /** Where its instances find the world. */
+    /** Returns the instances' default gateway. */
     public String gateway() {
         return text(first + 1);
     }
 
-    /** Whether they have some addresses in common. */
+    /** Returns whether the ranges overlap. */
     public boolean overlaps(Subnet other) {
         int shift = 32 - Math.min(bits, other.bits);
         return first >>> shift == other.first >>> shift;

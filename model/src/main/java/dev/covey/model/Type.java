@@ -1,7 +1,8 @@
 package dev.covey.model;
 
 /**
- * A kind together with the Java types of its parts, so that reading a resource gives typed records.
+ * A type token that pairs a resource kind with its spec and status classes, so that reads return
+ * typed records.
  */
 public record Type<S extends Spec, T extends Status>(Kind kind, Class<S> spec, Class<T> status) {
 

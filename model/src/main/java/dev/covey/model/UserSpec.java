@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An account of the VPN.
+ * A VPN user's account.
  *
- * @param number small and unique forever: the account's name inside the cores
- * @param enabled false: disabled by an administrator
+ * @param number a small number, never reused, that identifies the user in VPN cores
+ * @param enabled false if disabled by an administrator
  * @param dataLimitBytes 0 for unlimited
- * @param usedOffsetBytes what a reset or top-up takes off the counted bytes
+ * @param usedOffsetBytes subtracted from the counted bytes after a reset or top-up
  * @param expiresAt cluster time; absent for never
- * @param routes ids of the routes the user may use; empty for all
+ * @param routes ids of the allowed routes; empty for all
  * @param credential sealed UUID that clients authenticate with
  * @param subscription sealed subscription token
- * @param subscriptionHash hex SHA-256 of the token; how a request finds its user
+ * @param subscriptionHash hex SHA-256 of the token, used to look up the user
  */
 public record UserSpec(
         long number,
@@ -39,7 +39,7 @@ public record UserSpec(
         Check.text("note", note, 0, 255);
     }
 
-    /** The same user, whose use is counted from a number of bytes on. */
+    /** Returns a copy with the given usage offset. */
     public UserSpec countedFrom(long bytes) {
         return new UserSpec(
                 number,
@@ -54,7 +54,7 @@ public record UserSpec(
                 subscriptionHash);
     }
 
-    /** The same user with other secrets. */
+    /** Returns a copy with new secrets. */
     public UserSpec holding(Sealed newCredential, Sealed newSubscription, String newHash) {
         return new UserSpec(
                 number,

@@ -3,9 +3,9 @@ package dev.covey.model;
 import java.time.Instant;
 
 /**
- * How a user stands; written by the access controller.
+ * The access state of a VPN user, written by the access controller.
  *
- * @param since cluster time of the last change of state
+ * @param since cluster time of the last state change
  */
 public record UserStatus(State state, Instant since) implements Status {
 

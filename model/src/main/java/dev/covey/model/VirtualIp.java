@@ -3,17 +3,17 @@ package dev.covey.model;
 import java.util.regex.Pattern;
 
 /**
- * An address that moves with the management: the active master holds it.
+ * A floating IP address that the active master holds.
  *
- * @param address IPv4, in the network of each master
- * @param networkInterface that gets it on each master; empty for the one in the address's network
+ * @param address an IPv4 address in every master's subnet
+ * @param networkInterface the interface to add it to; empty to use the one in the address's subnet
  */
 public record VirtualIp(String address, String networkInterface) {
 
     private static final Pattern IPV4 =
             Pattern.compile("((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(\\.(?!$)|$)){4}");
 
-    /** As the kernel has them: at most 15 bytes, without blanks and slashes. */
+    /** Linux interface names: at most 15 bytes, without spaces or slashes. */
     private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9_.@:-]{0,15}");
 
     public VirtualIp {

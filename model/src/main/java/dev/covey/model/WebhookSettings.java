@@ -3,12 +3,11 @@ package dev.covey.model;
 import dev.covey.model.EventSpec.Severity;
 
 /**
- * Who is told of events by HTTP.
+ * The webhook that receives the cluster's events.
  *
- * @param host of the address, for show: the rest of it is often a secret
- * @param target the address and the secret that messages are signed with, a blank between them;
- *     sealed
- * @param severity of the least event that is told
+ * @param host the URL's host, for display; the rest of the URL is often secret
+ * @param target the URL and the signing secret, separated by a space; sealed
+ * @param severity the minimum severity to send
  */
 public record WebhookSettings(String host, Sealed target, Severity severity) {
 

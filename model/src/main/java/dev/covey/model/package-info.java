@@ -1,13 +1,12 @@
 /**
- * The nouns of Covey: what a cluster is made of, as immutable records, and the refusals it can
- * answer.
+ * The domain model shared by all modules: resources as immutable records, and the errors reported
+ * to clients.
  *
- * <p>A stored thing is a {@link dev.covey.model.Resource}: {@link dev.covey.model.Meta} (who it
- * is), a {@link dev.covey.model.Spec} (what its owner wants; written by the API only) and a {@link
- * dev.covey.model.Status} (what was seen; written by exactly one controller). Records check
- * themselves in their constructors, so a value that exists is a value that makes sense on its own;
- * relations between values are checked where they are written. Nothing here reads a clock, does I/O
- * or knows JSON: that is {@code dev.covey.model.json}.
+ * <p>A {@link dev.covey.model.Resource} consists of {@link dev.covey.model.Meta} (identity), a
+ * {@link dev.covey.model.Spec} (desired state) and a {@link dev.covey.model.Status} (observed
+ * state, written by exactly one controller). Records validate their own fields in their
+ * constructors; relations between resources are validated on write. This package uses no clock, I/O
+ * or JSON; for JSON see {@code dev.covey.model.json}.
  */
 @NullMarked
 package dev.covey.model;

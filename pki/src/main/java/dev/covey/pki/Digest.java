@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 and comparison in constant time. */
+/** Computes SHA-256 digests and compares secrets in constant time. */
 public final class Digest {
 
     private Digest() {}
@@ -33,7 +33,7 @@ public final class Digest {
         return hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** True if both texts are equal; the time it takes tells nothing about where they differ. */
+    /** Compares two strings in constant time. */
     public static boolean same(String one, String other) {
         return MessageDigest.isEqual(
                 one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));

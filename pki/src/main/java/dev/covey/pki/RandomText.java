@@ -1,6 +1,6 @@
 package dev.covey.pki;
 
-/** Text of equally likely characters. */
+/** Generates uniformly random strings for tokens and passwords. */
 public final class RandomText {
 
     /** Letters and digits: safe in URLs and file names, and one click selects them all. */
@@ -10,12 +10,12 @@ public final class RandomText {
     private RandomText() {}
 
     /**
-     * A text of that many characters of an alphabet.
+     * Returns a random string of the given length.
      *
-     * @param alphabet 2-256 different characters
+     * @param alphabet 2-256 distinct characters
      */
     public static String of(Randomness random, String alphabet, int length) {
-        // Bytes from here on would make the first characters likelier than the last.
+        // Reject bytes at or above this value to avoid modulo bias.
         int fair = 256 - 256 % alphabet.length();
         StringBuilder text = new StringBuilder(length);
         while (text.length() < length) {

@@ -3,13 +3,13 @@ package dev.covey.pki;
 import java.security.SecureRandom;
 
 /**
- * Where unguessable bytes come from. Given by the caller so that nothing here rolls dice by itself.
- * Keys and signatures are made by the JDK with its own secure randomness. Safe from any thread.
+ * A thread-safe source of cryptographically secure random bytes, which callers inject. The JDK uses
+ * its own source for key pairs and signatures.
  */
 @FunctionalInterface
 public interface Randomness {
 
-    /** That many fresh unguessable bytes. */
+    /** Returns the given number of random bytes. */
     byte[] bytes(int length);
 
     /** Randomness from a JDK generator. */

@@ -1,6 +1,6 @@
 /**
- * Trust: the cluster's certificate authority, the identities of nodes, join strings, TLS, passwords
- * and sealed secrets. This root package holds only what all of them use: chance and digests.
+ * The cluster's cryptography: CA, node identities, join strings, TLS, passwords and sealed secrets.
+ * This root package has the shared primitives: randomness and digests.
  */
 @NullMarked
 package dev.covey.pki;

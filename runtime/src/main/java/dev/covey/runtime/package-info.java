@@ -1,4 +1,7 @@
-/** Ports and machinery: the store, the quorum, controllers and what runs them. */
+/**
+ * Infrastructure shared by masters and agents: the store and quorum interfaces, the controller
+ * engine, clocks and tasks.
+ */
 @NullMarked
 package dev.covey.runtime;
 

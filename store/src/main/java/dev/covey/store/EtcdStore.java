@@ -168,7 +168,7 @@ public final class EtcdStore implements Store, AutoCloseable {
 
     private Duration mirror() {
         try {
-            // A new member replays the cluster's past, whose nodes and keys must not be believed.
+            // A new member replays old history, whose nodes and keys must not be trusted.
             if (local.status().getRunning() && local.record.membership().catchUpTo() == 0) {
                 local.mirror.follow();
                 return POLL;

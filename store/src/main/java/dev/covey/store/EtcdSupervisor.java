@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the local etcd running: creates or joins the database, restarts after a crash, waits out a
- * full disk, and starts from scratch when the leader has admitted this node again. For one thread.
+ * full disk, and starts from scratch when the leader has readmitted this node. Not thread-safe.
  */
 final class EtcdSupervisor {
 
@@ -87,7 +87,7 @@ final class EtcdSupervisor {
         }
     }
 
-    /** A quorum has given this node another member id, so the old copy counts for nothing. */
+    /** Sets the old data aside when the quorum has given this node a new member id. */
     private void followAdmission(MemberStatus leader) {
         MemberEntry entry = leader.getMembersMap().get(local.node());
         MemberRecord.Membership own = local.record.membership();

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Starts an election without waiting for the timeout when the leader's process is known to have
- * ended. That allows a long timeout, which only silence has to wait for. For one thread.
+ * Starts a Raft election immediately when the leader's process is known to have exited. The
+ * election timeout then applies only to an unresponsive leader, so it can be long. Not thread-safe.
  */
 final class FastElection {
 
-    /** Voters stand one after the other, in case the first one's log is too short to win. */
+    /** Voters campaign in turn, in case the first one's log is too short to win. */
     private static final Duration TURN = Duration.ofMillis(300);
 
     private final LocalMember local;

@@ -17,8 +17,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Makes the master beside the Raft leader the active one, by writing the {@link LeaderClaim}. A
- * master that loses the lead, however briefly, never uses that claim again. Thread-safe.
+ * Makes this master active when its etcd becomes the Raft leader, by writing the {@link
+ * LeaderClaim}. A master that loses leadership, however briefly, never reuses that claim.
+ * Thread-safe.
  */
 final class LeadershipTracker implements Leadership {
 

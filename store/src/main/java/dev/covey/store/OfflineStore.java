@@ -119,7 +119,10 @@ public record OfflineStore(Path program, String node) {
         }
     }
 
-    /** A member that was admitted again has more in its previous copy until it has caught up. */
+    /**
+     * Returns the more complete data directory: the previous one while a readmitted member catches
+     * up.
+     */
     private static Path completeCopy(StoreDirectory directory) {
         boolean catchingUp =
                 new MemberRecord(directory.root(), TIMEOUT).membership().catchUpTo() > 0;

@@ -28,7 +28,10 @@ public record StoreConfig(
     public enum Mode {
         /** A master that creates the database if its directory is empty. */
         FOUNDER,
-        /** A master that nobody could give a new copy: it refuses to start without a sound one. */
+        /**
+         * The only master, which has no peer to copy from and so refuses to start with damaged
+         * data.
+         */
         ONLY_MASTER,
         /** A master that waits to be admitted if its directory is empty. */
         MASTER,

@@ -1,6 +1,6 @@
 /**
- * The store and quorum ports on etcd (decision 24). Start reading at {@link
- * dev.covey.store.EtcdStore}.
+ * Implements the store and quorum interfaces with an etcd child process (decision 24). Start
+ * reading at {@link dev.covey.store.EtcdStore}.
  */
 @NullMarked
 package dev.covey.store;

@@ -6,15 +6,16 @@ import dev.covey.wire.v1.Renewed;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages that bring certificates. */
+/** Builds the protocol messages that carry certificates between masters and agents. */
 public final class Certificates {
 
     private Certificates() {}
 
     /**
-     * A renewed certificate; all in DER, the node's own and the issuing authority first.
+     * Builds the response to a renewal. Certificates are DER, with the node's and the issuing CA's
+     * first.
      *
-     * @param masterKeys encrypted to the node's key, if it is given them
+     * @param masterKeys encrypted to the node's key, if it receives them
      */
     public static Renewed renewed(
             List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
@@ -26,10 +27,10 @@ public final class Certificates {
     }
 
     /**
-     * What a node holds.
+     * Builds a node's report of its certificates.
      *
      * @param certificates DER, the node's own first
-     * @param believed SHA-256 of the authorities it believes, hex, the issuing one first
+     * @param believed SHA-256 of the trusted CAs, hex, the issuing one first
      */
     public static Held held(List<byte[]> certificates, List<String> believed) {
         Held.Builder held = Held.newBuilder().addAllBelieved(believed);

@@ -10,25 +10,25 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The signed list of masters: which bytes are signed, what its addresses are, its JSON. */
+/** Encodes and decodes the signed list of masters that tells agents where to connect. */
 public final class MastersList {
 
-    /** The heading under which the cluster's authority signs the list. */
+    /** The heading under which the cluster's CA signs the list. */
     public static final String HEADING = "masters";
 
     private MastersList() {}
 
-    /** The bytes that are signed: the message without its signature. */
+    /** Returns the bytes to sign: the message without its signature. */
     public static byte[] content(Masters list) {
         return list.toBuilder().clearSignature().build().toByteArray();
     }
 
-    /** The list with a signature of its {@link #content}. */
+    /** Returns the list with a signature of its {@link #content}. */
     public static Masters signed(Masters list, byte[] signature) {
         return list.toBuilder().setSignature(ByteString.copyFrom(signature)).build();
     }
 
-    /** The addresses of a master's agents' port, best first; what is no address is left out. */
+    /** Returns the addresses of a master's agent port, best first, skipping invalid ones. */
     public static List<Endpoint> addresses(Master master) {
         return master.getAddressesList().stream().flatMap(MastersList::address).toList();
     }
@@ -42,7 +42,7 @@ public final class MastersList {
         }
     }
 
-    /** The list as JSON, for the disk and for joining nodes. */
+    /** Returns the list as JSON, for the disk and for joining nodes. */
     public static String text(Masters list) {
         return Json.text(Shape.of(list));
     }

@@ -10,16 +10,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The order-free hash of a set of items: the exclusive or of the SHA-256 of each item's canonical
- * bytes. Adding an item and taking it away are the same operation, so a set's hash follows each
- * change at a constant cost, and hashes of disjoint sets combine. It finds differences between
- * honest parties; it protects against nobody.
+ * An order-independent hash with which masters and agents compare sets of assignments. It is the
+ * XOR of the SHA-256 of each item's canonical bytes, so adding or removing an item takes constant
+ * time and hashes of disjoint sets combine. It detects accidental differences, not tampering.
  */
 public record SetHash(long a, long b, long c, long d) {
-    /** The hash of nothing. */
+    /** The hash of the empty set. */
     public static final SetHash EMPTY = new SetHash(0, 0, 0, 0);
 
-    /** The hash of one item. */
+    /** Returns the hash of one item. */
     public static SetHash of(Item item) {
         byte[] bytes = new byte[item.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
@@ -34,10 +33,7 @@ public record SetHash(long a, long b, long c, long d) {
         }
     }
 
-    /**
-     * Reads what {@link #bytes()} wrote; anything that is not 32 bytes long is taken for the hash
-     * of nothing.
-     */
+    /** Parses the result of {@link #bytes()}; returns {@link #EMPTY} unless it is 32 bytes long. */
     public static SetHash from(ByteString bytes) {
         return bytes.size() == 4 * Long.BYTES ? read(bytes.asReadOnlyByteBuffer()) : EMPTY;
     }
@@ -46,12 +42,12 @@ public record SetHash(long a, long b, long c, long d) {
         return new SetHash(in.getLong(), in.getLong(), in.getLong(), in.getLong());
     }
 
-    /** The hash with a disjoint set added, or with a part taken away. */
+    /** Returns the hash after adding a disjoint set or removing a subset. */
     public SetHash xor(SetHash other) {
         return new SetHash(a ^ other.a, b ^ other.b, c ^ other.c, d ^ other.d);
     }
 
-    /** 32 bytes. */
+    /** Returns the hash as 32 bytes. */
     public ByteString bytes() {
         ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES);
         return ByteString.copyFrom(out.putLong(a).putLong(b).putLong(c).putLong(d).flip());

@@ -1,4 +1,4 @@
-/** What agents and masters say to each other, and the links they say it over. */
+/** Defines the protocol between agents and masters, and its transport. */
 @NullMarked
 package dev.covey.wire;
 

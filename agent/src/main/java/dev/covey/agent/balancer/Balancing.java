@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The step machine that brings load balancers to what is desired. For one thread. */
+/**
+ * Reconciles this worker's load balancers with the desired state and reports their status. Not
+ * thread-safe.
+ */
 public final class Balancing implements Loop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Balancing.class);
@@ -24,7 +27,7 @@ public final class Balancing implements Loop.Step {
     private final Proxy proxy;
     private final Report report;
 
-    /** Has a proxy carry out the load balancers of a desired state. */
+    /** Creates a reconciler that applies the desired load balancers through a driver. */
     public Balancing(Desired desired, Proxy proxy, Report report) {
         this.desired = desired;
         this.proxy = proxy;

@@ -6,13 +6,19 @@ import dev.covey.wire.v1.MemberStatus;
 import java.util.List;
 import java.util.Set;
 
-/** Carries out load balancers. Every call may be repeated. Blocks; for one thread. */
+/**
+ * Runs load balancers on a worker, for example with HAProxy. Calls are idempotent and block. Not
+ * thread-safe.
+ */
 public interface Proxy {
 
-    /** Whether there is something that can; asks nobody. */
+    /** Returns whether the proxy program is installed, without running it. */
     boolean isThere();
 
-    /** Has one serve as it should; returns how its members are, leaving ones included. */
+    /**
+     * Starts or updates a load balancer. Returns the status of its members, including draining
+     * ones.
+     */
     List<MemberStatus> serve(BalancerItem balancer) throws ProxyException;
 
     /**
@@ -23,9 +29,9 @@ public interface Proxy {
      */
     boolean drain(String balancer) throws ProxyException;
 
-    /** What members did within the last seconds. Safe from any thread. */
+    /** Returns the members' load over the last few seconds. Thread-safe. */
     List<MemberLoad> loads();
 
-    /** Ends all but these. */
+    /** Stops all load balancers except the given ones. */
     void keepOnly(Set<String> balancers);
 }

@@ -1,16 +1,16 @@
 package dev.covey.agent.balancer;
 
-/** Says why a load balancer does not serve, in a sentence for people. */
+/** Thrown when a load balancer cannot be started or updated. The message is shown to users. */
 public final class ProxyException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /** With a reason. */
+    /** Creates an exception with a message for users. */
     public ProxyException(String why) {
         super(why);
     }
 
-    /** With a reason and its cause. */
+    /** Creates an exception with a message for users and a cause. */
     public ProxyException(String why, Throwable cause) {
         super(why, cause);
     }

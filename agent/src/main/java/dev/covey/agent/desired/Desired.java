@@ -15,21 +15,21 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The set of items as the masters want it, between the session that changes it and the worker that
- * carries it out. Safe from any thread.
+ * Holds the items that the masters have assigned to this node. The session updates it and the
+ * reconcilers apply it. Thread-safe.
  */
 public final class Desired {
 
     /**
-     * What changed since the last look.
+     * The changes since the last {@link Desired#drain}.
      *
-     * @param items by key; empty for removed
+     * @param items by key; empty for a removed item
      * @param hash of the whole set after the changes
-     * @param epoch the highest obeyed
+     * @param epoch the highest accepted epoch
      */
     public record Changes(Map<String, Optional<Item>> items, SetHash hash, Epoch epoch) {}
 
-    /** The whole set. */
+    /** A snapshot of all items. */
     public record Whole(List<Item> items, SetHash hash, Epoch epoch) {}
 
     private final NavigableMap<String, Item> items = new TreeMap<>();
@@ -40,45 +40,45 @@ public final class Desired {
     private long said;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /** Calls this after each change, on the changing thread. */
+    /** Registers a listener that runs after each change, on the thread that made it. */
     public void onChange(Runnable wake) {
         listeners.add(wake);
     }
 
-    /** The hash of the whole set. */
+    /** Returns the hash of the whole set. */
     public synchronized SetHash hash() {
         return hash;
     }
 
-    /** The highest epoch obeyed. */
+    /** Returns the highest accepted epoch. */
     public synchronized Epoch epoch() {
         return epoch;
     }
 
-    /** Everything, as it is at this moment. */
+    /** Returns a snapshot of all items. */
     public synchronized Whole whole() {
         return new Whole(List.copyOf(items.values()), hash, epoch);
     }
 
     /**
-     * Some of the items, by key.
+     * A subset of the items, by key.
      *
-     * @param said the incarnation of the cluster that last said what the set is, which may be older
-     *     than the epoch that is obeyed by now; 0 if none has since this process began
+     * @param said the cluster incarnation that last sent assignments, which may be older than the
+     *     accepted epoch; 0 if none has since this process started
      */
     public record Section(Map<String, Item> items, long said) {}
 
-    /** The items whose keys begin with a prefix. */
+    /** Returns the items whose keys start with a prefix. */
     public synchronized Section below(String prefix) {
         return new Section(new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)), said);
     }
 
-    /** How many items there are. */
+    /** Returns the number of items. */
     public synchronized int size() {
         return items.size();
     }
 
-    /** Whether an epoch may be obeyed; a higher one than before is remembered. */
+    /** Returns false for a stale epoch; otherwise records it as the highest and returns true. */
     public boolean obey(Epoch other) {
         synchronized (this) {
             if (other.compareTo(epoch) < 0) {
@@ -94,8 +94,8 @@ public final class Desired {
     }
 
     /**
-     * Applies a delta, or nothing if it does not fit: it must apply to the present hash and give
-     * the hash it says.
+     * Applies a delta if it starts from the current hash and produces the stated one. Returns
+     * whether it was applied.
      */
     public boolean change(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
         synchronized (this) {
@@ -114,7 +114,7 @@ public final class Desired {
         return true;
     }
 
-    /** Replaces everything, or nothing if the items do not give the hash. */
+    /** Replaces all items if they match the expected hash. Returns whether they do. */
     public boolean replace(Map<String, Item> all, SetHash expected) {
         SetHash found = hashOf(all.values());
         if (!found.equals(expected)) {
@@ -139,7 +139,7 @@ public final class Desired {
         return true;
     }
 
-    /** What changed since the call before. */
+    /** Returns the changes since the previous call. */
     public synchronized Optional<Changes> drain() {
         if (changed.isEmpty() && epoch.equals(drainedEpoch)) {
             return Optional.empty();
@@ -151,7 +151,6 @@ public final class Desired {
         return Optional.of(new Changes(delta, hash, epoch));
     }
 
-    /** The hash of some items. */
     static SetHash hashOf(Iterable<Item> items) {
         SetHash sum = SetHash.EMPTY;
         for (Item item : items) {

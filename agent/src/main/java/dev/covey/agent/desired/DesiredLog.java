@@ -16,9 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The desired state on the disk. Changes are appended with a commit record behind them that holds
- * the hash they give; what is read back is the state of the last commit that fits. For one thread
- * at a time.
+ * Persists an agent's desired state in an append-only log. Each batch of changes ends with a commit
+ * record that holds the resulting hash; replay restores the last valid commit. Not thread-safe.
  */
 public final class DesiredLog implements DesiredStore, AutoCloseable {
 
@@ -37,7 +36,7 @@ public final class DesiredLog implements DesiredStore, AutoCloseable {
     private boolean unfinished;
 
     /**
-     * What a commit record says.
+     * The content of a commit record.
      *
      * @param hash of the whole set
      */
@@ -66,19 +65,19 @@ public final class DesiredLog implements DesiredStore, AutoCloseable {
         }
     }
 
-    /** Opens the log in a file, which is made if it is missing. */
+    /** Opens the log file, creating it if necessary. */
     public DesiredLog(Path file, Desired desired) throws IOException {
         this(replay -> RecordLog.open(file, replay), desired);
     }
 
-    /** Opens the log wherever it is and fills a fresh desired state with what it holds. */
+    /** Opens the log and loads its content into an empty desired state. */
     public DesiredLog(Records.Place place, Desired desired) throws IOException {
         this.desired = desired;
         DesiredReplay replay = new DesiredReplay();
         log = place.open(replay::take);
         last = replay.last();
         time = Optional.of(last.time()).filter(mark -> mark.clusterMillis() > 0);
-        // Before the epoch, which may be newer: nobody of it need have said what is here.
+        // Restore the items first: the saved epoch may be newer than the one that sent them.
         desired.replace(replay.items(), last.hash());
         desired.obey(last.epoch());
         unfinished = replay.unfinished();
@@ -134,7 +133,7 @@ public final class DesiredLog implements DesiredStore, AutoCloseable {
         last = commit;
     }
 
-    // Takes the state of this moment; what is saved again later changes nothing.
+    // Writes the current state. Saving the same changes again later is harmless.
     private void rewrite(ClusterTime.Mark now) throws IOException {
         Desired.Whole whole = desired.whole();
         last = new Commit(whole.hash(), whole.epoch(), now);

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the state of the last commit that fits. Nothing behind one that does not is believed. */
+/**
+ * Rebuilds the desired state from its log. It ignores everything from the first commit whose hash
+ * does not match.
+ */
 final class DesiredReplay {
 
     private final Map<String, Item> items = new HashMap<>();
@@ -28,7 +31,7 @@ final class DesiredReplay {
         return last;
     }
 
-    /** Whether something stands behind the last commit that later commits must not rest on. */
+    /** Returns whether uncommitted or invalid records follow the last commit. */
     boolean unfinished() {
         return broken || !open.isEmpty();
     }

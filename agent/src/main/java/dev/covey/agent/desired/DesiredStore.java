@@ -4,18 +4,20 @@ import dev.covey.agent.time.ClusterTime;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Where the desired state outlives the agent. For one thread at a time. */
+/** Persists the desired state across restarts of the agent. Not thread-safe. */
 public interface DesiredStore {
 
-    /** Whether what was found is right, but may be older than what was saved last. */
+    /**
+     * Returns whether the store was damaged. The loaded state is then valid but may be outdated.
+     */
     boolean damaged();
 
-    /** The cluster time that was saved last before this opening. */
+    /** Returns the last cluster time that was saved before the store was opened. */
     Optional<ClusterTime.Mark> time();
 
-    /** Saves changes; returns when they would survive a crash. */
+    /** Saves changes and returns once they are durable. */
     void save(Desired.Changes changes, ClusterTime.Mark now) throws IOException;
 
-    /** Saves the time alone. */
+    /** Saves only the cluster time. */
     void saveTime(ClusterTime.Mark now) throws IOException;
 }

@@ -7,35 +7,35 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Takes in the assignments of one session: puts the chunks of a full set together and notices gaps
- * between deltas. For one thread.
+ * Applies the assignment messages of one session to the desired state. It reassembles chunked full
+ * sets and detects gaps between deltas. Not thread-safe.
  */
 public final class Intake {
 
-    /** What came of a message. */
+    /** The outcome of processing a message. */
     public enum Result {
-        /** The desired state is now what the message says. */
+        /** The message was applied. */
         APPLIED,
-        /** A full set is on its way. */
+        /** More chunks of a full set will follow. */
         PARTIAL,
-        /** Something is missing: the full set must be asked for. */
+        /** A message was missed: the agent must request the full set. */
         GAP,
-        /** It is larger than any cluster: the session must end. */
+        /** The set exceeds the size limit: the session must be closed. */
         TOO_LARGE
     }
 
-    /** The most items a node can have. */
+    /** The maximum number of items on a node. */
     public static final int MOST_ITEMS = 1_000_000;
 
     private final Desired desired;
     private final Map<String, Item> building = new HashMap<>();
 
-    /** For one session. */
+    /** Creates a receiver for one session. */
     public Intake(Desired desired) {
         this.desired = desired;
     }
 
-    /** Takes in a message. */
+    /** Processes a message. */
     public Result take(Assignments message) {
         return message.getFull() ? full(message) : delta(message);
     }

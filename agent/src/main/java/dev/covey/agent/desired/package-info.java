@@ -1,7 +1,7 @@
 /**
- * What the masters want of this node: a set of keyed items with an order-free hash, changed by full
- * sets and by deltas that name what they apply to and what results, and kept on the disk so that
- * the node serves after its own restart while every master is away.
+ * Holds the desired state that the masters assign to this node. It is a set of keyed items with an
+ * order-independent hash, updated by full sets and by deltas that carry the hashes before and
+ * after. It is persisted, so a restarted node serves even if no master is reachable.
  */
 @NullMarked
 package dev.covey.agent.desired;

@@ -7,7 +7,10 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** Reads a log up to its first bad record, and tells a torn end from damage. */
+/**
+ * Reads a {@link RecordLog} up to its first invalid record, and distinguishes a torn final write
+ * from corruption.
+ */
 final class LogReader {
 
     private static final int CHUNK = 1 << 16;
@@ -52,7 +55,7 @@ final class LogReader {
         }
     }
 
-    // A file system may have made a file longer before it wrote what is in it.
+    // A file system may extend a file before it writes the content.
     private boolean onlyZerosFollow() throws IOException {
         while (window.hasRemaining() || need(1)) {
             if (window.get() != 0) {
@@ -62,7 +65,7 @@ final class LogReader {
         return true;
     }
 
-    /** How many bytes from the start are whole records; 0 if not even the heading is. */
+    /** Returns the length of the valid prefix in bytes; 0 if the header is invalid. */
     long goodBytes() {
         return good;
     }

@@ -16,13 +16,14 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * An append-only file of records, each {@code length, CRC-32C of the length, CRC-32C of kind and
- * body, kind, body}. The length has a checksum of its own because a wrong one would look like a
- * torn end. The file has mode 0600. For one thread at a time, and one process.
+ * An append-only file of checksummed records, in which the agent persists its state. Each record is
+ * {@code length, CRC-32C of the length, CRC-32C of kind and body, kind, body}. The length has its
+ * own checksum because a corrupt one would look like a torn write. The file has mode 0600. For one
+ * thread at a time, and one process.
  */
 public final class RecordLog implements Records {
 
-    /** The largest body, bytes. */
+    /** The maximum size of a record body in bytes. */
     public static final int MOST_BYTES = 8 << 20;
 
     private static final byte[] MAGIC = {'C', 'V', 'Y', 'L', 'O', 'G', '1', '\n'};
@@ -42,9 +43,8 @@ public final class RecordLog implements Records {
     }
 
     /**
-     * Opens the log, which is made if it is missing, and replays what it holds. What was read of a
-     * damaged log before the damage counts; the file as it was is kept beside it, once, with the
-     * ending {@code .damaged}.
+     * Opens the log, creating it if necessary, and replays its records. A corrupt log is replayed
+     * up to the damage, and one copy of the original is kept with the suffix {@code .damaged}.
      */
     public static RecordLog open(Path file, Consumer<Entry> replay) throws IOException {
         SecretFile.ownDirectory(parent(file));
@@ -92,7 +92,7 @@ public final class RecordLog implements Records {
         try {
             write(channel, frame(kind, body));
         } catch (IOException e) {
-            // A full disk may have taken a part; what comes later must not stand behind it.
+            // A full disk may have accepted part of the record; later records must not follow it.
             channel.truncate(before);
             throw e;
         }
@@ -161,7 +161,7 @@ public final class RecordLog implements Records {
         }
     }
 
-    /** A new file is there after a power cut only if its directory is on the disk too. */
+    /** A new file survives a power failure only if its directory is synced too. */
     private static void forceNameOf(Path file) throws IOException {
         try (FileChannel directory = FileChannel.open(parent(file), StandardOpenOption.READ)) {
             directory.force(true);

@@ -4,27 +4,27 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** An append-only log of records that outlives its process. For one thread at a time. */
+/** A durable append-only log for the agent's desired state and usage journal. Not thread-safe. */
 public interface Records extends AutoCloseable {
 
     /**
-     * A record.
+     * One record of the log.
      *
-     * @param kind what the owner of the log calls it
+     * @param kind a type code that the log's owner defines
      */
     record Entry(byte kind, ByteString body) {}
 
-    /** Where a log is found. */
+    /** Opens one particular log. */
     @FunctionalInterface
     interface Place {
-        /** Opens the log, which is made if it is missing, and replays what it holds. */
+        /** Opens the log, creating it if necessary, and replays its records. */
         Records open(Consumer<Entry> replay) throws IOException;
     }
 
-    /** Whether damage was found at opening: more than a torn end. */
+    /** Returns whether opening found corruption other than a torn final write. */
     boolean damaged();
 
-    /** The size in bytes. */
+    /** Returns the size in bytes. */
     long size() throws IOException;
 
     /** Appends a record. It is on the disk after {@link #force}. */
@@ -34,10 +34,9 @@ public interface Records extends AutoCloseable {
     void force() throws IOException;
 
     /**
-     * Replaces the whole log by other records; returns when they are on the disk. A crash on the
-     * way leaves the old log or the new one. This log is closed by it.
+     * Atomically and durably replaces all records, and closes this log.
      *
-     * @return the log to go on with
+     * @return the log to use from now on
      */
     Records rewrite(Iterable<Entry> entries) throws IOException;
 

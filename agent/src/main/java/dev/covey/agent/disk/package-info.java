@@ -1,7 +1,7 @@
 /**
- * What an agent must find again after a crash: an append-only file of records with checksums. A
- * torn end, the trace of a power cut, is trimmed silently; damage before the end is told, and
- * everything behind it is given up, so what is read is always a state that once was.
+ * Stores the state that an agent needs after a crash in append-only files of checksummed records. A
+ * torn final write is truncated silently. Earlier corruption is reported and everything after it is
+ * discarded, so replay always yields a state that once existed.
  */
 @NullMarked
 package dev.covey.agent.disk;

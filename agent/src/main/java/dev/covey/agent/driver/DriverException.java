@@ -2,17 +2,19 @@ package dev.covey.agent.driver;
 
 import java.io.Serial;
 
-/** A driver could not do what it was asked; its message says why, for people, without secrets. */
+/**
+ * Thrown when a VPN driver operation fails. The message is shown to users and contains no secrets.
+ */
 public final class DriverException extends Exception {
 
     @Serial private static final long serialVersionUID = 1;
 
-    /** It failed. */
+    /** Creates an exception with a message for users. */
     public DriverException(String message) {
         super(message);
     }
 
-    /** It failed because of something. */
+    /** Creates an exception with a message for users and a cause. */
     public DriverException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -8,12 +8,12 @@ import dev.covey.wire.v1.InboundItem;
 import java.util.List;
 
 /**
- * An inbound as a driver needs it. Prints without its key.
+ * The settings that a VPN driver needs to open an inbound. {@code toString} omits the key.
  *
- * @param protocol what is spoken, such as {@code vlessReality}
- * @param masquerade the site whose face it wears
+ * @param protocol such as {@code vlessReality}
+ * @param masquerade the site that it masquerades as
  * @param privateKey X25519, base64url without padding
- * @param shortIds of Reality, hexadecimal
+ * @param shortIds Reality short ids, hexadecimal
  * @param egress not part of the {@link #shape}: it changes without a new listener
  */
 public record Inbound(
@@ -43,7 +43,7 @@ public record Inbound(
         }
     }
 
-    /** Reads an item; what cannot be one is refused with a {@link dev.covey.model.Problem}. */
+    /** Converts an assigned item; rejects an invalid one with a {@link dev.covey.model.Problem}. */
     public static Inbound of(InboundItem item) {
         return new Inbound(
                 item.getId(),
@@ -56,7 +56,7 @@ public record Inbound(
                 EgressPolicy.of(item.getEgress()));
     }
 
-    /** A short word for everything in it that a core must know; differs where the inbound does. */
+    /** Returns a short hash of all settings of the core's listener. */
     public String shape() {
         String all =
                 String.join(

@@ -4,36 +4,36 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a core says it has carried so far. All counters only grow while the core lives.
+ * A snapshot of a VPN core's traffic counters. They never decrease while the core runs.
  *
- * @param core identity of the running core, new at each of its starts
+ * @param core id of the running core, new for each start
  * @param users payload bytes by user number
- * @param inbounds what the inbounds carried and whom
+ * @param inbounds traffic and connected users by inbound id
  */
 public record Reading(String core, Map<Long, Bytes> users, Map<String, Load> inbounds) {
 
     /**
-     * Counted bytes.
+     * Byte counts in both directions.
      *
      * @param up from the user
      * @param down to the user
      */
     public record Bytes(long up, long down) {
 
-        /** Nothing. */
+        /** Zero bytes. */
         public static final Bytes NONE = new Bytes(0, 0);
 
-        /** The sum. */
+        /** Returns the sum. */
         public Bytes plus(Bytes other) {
             return new Bytes(up + other.up, down + other.down);
         }
     }
 
     /**
-     * An inbound's share.
+     * The load of one inbound.
      *
-     * @param bytes in both directions, protocol included
-     * @param users with a connection now
+     * @param bytes in both directions, including protocol overhead
+     * @param users those currently connected
      */
     public record Load(long bytes, Set<Long> users) {}
 

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs a VPN core. Every call is idempotent. {@link #read} may come from another thread at any
- * time; all else comes from one thread at a time.
+ * Controls a VPN core for the agent: its process, inbounds, users and counters. Every call is
+ * idempotent. Another thread may call {@link #read} at any time; the other methods are for one
+ * thread at a time.
  */
 public interface VpnDriver {
 
@@ -16,30 +17,30 @@ public interface VpnDriver {
     long PROBE_USER = 0;
 
     /**
-     * What an inbound serves.
+     * The actual state of an open inbound.
      *
      * @param shape see {@link Inbound#shape}
      * @param users credentials by user number
      */
     record Served(String shape, Map<Long, String> users) {}
 
-    /** Why the core cannot honour this inbound, whatever the machine's state; empty if it can. */
+    /** Returns why the core does not support this inbound; empty if it does. */
     Optional<String> refuses(Inbound inbound);
 
-    /** Whether an earlier driver may have left a core running, which must be looked after. */
+    /** Returns whether a previous driver may have left a core running that must be adopted. */
     default boolean leftBehind() {
         return false;
     }
 
     /**
-     * Makes the core run if it does not, unless it failed a moment ago.
+     * Starts the core unless it is running or backing off after a failure.
      *
-     * @return identity of the running core, new at each of its starts
-     * @throws DriverException if none runs: why, and what to do
+     * @return id of the running core, new for each start
+     * @throws DriverException if no core is running; the message says why and what to do
      */
     String ensure() throws DriverException;
 
-    /** What the core serves now, by inbound id. */
+    /** Returns the open inbounds by id. */
     Map<String, Served> served() throws DriverException;
 
     /**
@@ -48,22 +49,22 @@ public interface VpnDriver {
      */
     default void route(Collection<Inbound> inbounds) throws DriverException {}
 
-    /** Opens an inbound, or replaces it; connections of an older shape of it live on. */
+    /** Opens or replaces an inbound. Existing connections stay open. */
     void open(Inbound inbound, Map<Long, String> users) throws DriverException;
 
-    /** Closes an inbound and cuts its connections. */
+    /** Closes an inbound and its connections. */
     void close(String inbound) throws DriverException;
 
-    /** Lets users in; one with another credential than before is replaced. */
+    /** Adds users to an inbound, replacing credentials that have changed. */
     void admit(String inbound, Map<Long, String> users) throws DriverException;
 
-    /** Keeps users out and cuts their connections through this inbound. */
+    /** Removes users from an inbound and closes their connections to it. */
     void expel(String inbound, Collection<Long> users) throws DriverException;
 
     /** Reads all counters without resetting them; empty if no core runs. */
     Optional<Reading> read();
 
-    /** What the node's administrator should know. */
+    /** Returns warnings for the node's administrator. */
     List<String> warnings();
 
     /** Returns recent incidents; the masters write an event for each. */
@@ -71,23 +72,21 @@ public interface VpnDriver {
         return List.of();
     }
 
-    /**
-     * Called when the core's state changed without a call: it died, or has something to warn of.
-     */
+    /** Registers a listener that runs when the core dies or there is a new warning. */
     void onChange(Runnable wake);
 
     /**
-     * Ends this driver.
+     * Stops this driver.
      *
-     * @param core what becomes of the core
+     * @param core whether the core stops too
      */
     void stop(Core core);
 
-    /** What becomes of the core when its driver stops. */
+    /** Whether the core stops together with its driver. */
     enum Core {
-        /** It ends. */
+        /** The core stops. */
         ENDS,
-        /** It goes on without a driver, to be taken over by the next one. */
+        /** The core keeps running until the next driver adopts it. */
         GOES_ON
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The port to what does the work of a node's VPN. A driver's calls are idempotent and may block;
- * what it serves can be asked of it, so that whoever drives it needs no memory of its own.
+ * Defines the interface through which the agent controls a VPN core. Calls are idempotent and may
+ * block. A driver reports its actual state, so callers need not remember it.
  */
 @NullMarked
 package dev.covey.agent.driver;

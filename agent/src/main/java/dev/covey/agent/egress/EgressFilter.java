@@ -154,7 +154,7 @@ public final class EgressFilter {
         }
     }
 
-    /** Returns what the node's administrator should know. */
+    /** Returns warnings for the node's administrator. */
     public synchronized List<String> warnings() {
         if (installed == null && !policies.isEmpty()) {
             return List.of(

@@ -11,7 +11,8 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
- * Counters that can explain a pause. The first four are ticks of all processors since boot.
+ * CPU and garbage collection counters that can explain why this process paused. The first four are
+ * ticks of all processors since boot.
  *
  * @param steal ticks that the hypervisor gave to other guests
  * @param gcMillis the time that this process has spent in garbage collection

@@ -4,7 +4,7 @@ import dev.covey.model.HostAlert;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The space on a file system, and the one rule for when it is too little. */
+/** The free and total space of a file system, with the thresholds for disk alerts. */
 public record DiskSpace(long freeBytes, long totalBytes) {
 
     private static final long MB = 1_000_000;

@@ -32,7 +32,7 @@ public final class HostMonitor implements AutoCloseable {
     private final List<Loop> loops;
     private volatile List<HostAlert> alerts = List.of();
 
-    /** Starts to watch; it keeps a file of one block in the directory. */
+    /** Starts monitoring. It keeps a one-block probe file in the directory. */
     public HostMonitor(Path directory, Report report, Clock clock) {
         this.report = report;
         this.disk =

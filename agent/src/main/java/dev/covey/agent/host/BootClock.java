@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The time since the machine was started, in nanoseconds, to a hundredth of a second. It never
- * steps, counts while the machine sleeps, and is the same for all processes. Safe from any thread.
+ * Reads the time since boot in nanoseconds, with a resolution of 10 ms. The clock never jumps, runs
+ * during suspend, and is shared by all processes. Thread-safe.
  *
- * @param uptime the file that says so, such as {@code /proc/uptime}
+ * @param uptime the file to read, such as {@code /proc/uptime}
  */
 public record BootClock(Path uptime) implements LongSupplier {
 

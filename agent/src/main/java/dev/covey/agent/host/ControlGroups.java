@@ -12,9 +12,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What containers use, as the kernel's control groups count it. Every engine names a container's
- * group after its id. Reads {@code cgroups(7)} of version 2, and of version 1 where the machine has
- * that. For one thread at a time.
+ * Reads containers' CPU and memory usage from {@code cgroups(7)}, version 1 or 2. It relies on
+ * every engine naming a container's group after its id. Not thread-safe.
  */
 public final class ControlGroups {
 
@@ -27,7 +26,7 @@ public final class ControlGroups {
     private final Map<String, Path> groups = new HashMap<>();
 
     /**
-     * Reads below a directory.
+     * Creates a reader.
      *
      * @param root usually {@code /sys/fs/cgroup}
      */
@@ -36,14 +35,14 @@ public final class ControlGroups {
     }
 
     /**
-     * What a container has used.
+     * A container's resource usage.
      *
-     * @param cpuNanos of processors since it was started
-     * @param memoryBytes now
+     * @param cpuNanos CPU time since it started
+     * @param memoryBytes current memory usage
      */
     public record Usage(long cpuNanos, long memoryBytes) {}
 
-    /** What a running container has used; empty if the machine does not say. */
+    /** Returns a running container's usage; empty if it cannot be read. */
     public Optional<Usage> read(String container) {
         try {
             if (Files.exists(root.resolve("cgroup.controllers"))) {
@@ -133,7 +132,7 @@ public final class ControlGroups {
                         (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
             return all.findFirst().orElseThrow(() -> new IOException("no cgroup for " + container));
         } catch (UncheckedIOException e) {
-            throw e.getCause(); // a group went while it was passed
+            throw e.getCause(); // a group was removed during the walk
         }
     }
 

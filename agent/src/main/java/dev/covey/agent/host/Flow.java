@@ -3,7 +3,7 @@ package dev.covey.agent.host;
 import java.net.InetSocketAddress;
 
 /**
- * One TCP connection of this machine. IPv4 addresses that the kernel keeps in IPv6 form are IPv4
- * here.
+ * Identifies a TCP connection of this machine by its two endpoints. IPv4-mapped IPv6 addresses are
+ * represented as IPv4.
  */
 public record Flow(InetSocketAddress local, InetSocketAddress remote) {}

@@ -14,13 +14,13 @@ import java.nio.ByteOrder;
 import java.nio.file.AccessDeniedException;
 import java.util.Optional;
 
-/** A socket of a kind that Java does not have: netlink, or of whole frames. For one thread. */
+/** A native netlink or packet socket, which the JDK does not provide. Not thread-safe. */
 final class KernelSocket implements AutoCloseable {
 
-    /** The family of conversations with the kernel. */
+    /** The address family for messages to the kernel. */
     static final int AF_NETLINK = 16;
 
-    /** The family of whole frames. */
+    /** The address family for raw link-layer frames. */
     static final int AF_PACKET = 17;
 
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
@@ -72,7 +72,6 @@ final class KernelSocket implements AutoCloseable {
     private final MemorySegment buffer = arena.allocate(BUFFER, 8);
     private final int socket;
 
-    /** Opens a socket of a family for one of its protocols. */
     KernelSocket(int family, int protocol) throws IOException {
         socket = call(() -> (int) SOCKET.invokeExact(state, family, SOCK_RAW_CLOEXEC, protocol));
         MemorySegment time = arena.allocate(16, 8);
@@ -80,7 +79,7 @@ final class KernelSocket implements AutoCloseable {
         call(() -> (int) SETSOCKOPT.invokeExact(state, socket, SOL_SOCKET, SO_RCVTIMEO, time, 16));
     }
 
-    /** Binds it to an address in the form of its family. */
+    /** Binds the socket to a {@code sockaddr} of its family. */
     void bind(ByteBuffer address) throws IOException {
         MemorySegment form = arena.allocate(address.remaining(), 8);
         form.copyFrom(MemorySegment.ofBuffer(address));
@@ -93,13 +92,13 @@ final class KernelSocket implements AutoCloseable {
         call(() -> (long) SEND.invokeExact(state, socket, buffer, (long) size, 0));
     }
 
-    /** The next datagram; waits for it for two seconds. */
+    /** Returns the next datagram, waiting up to two seconds. */
     ByteBuffer receive() throws IOException {
         return datagram(
                 call(() -> (long) RECV.invokeExact(state, socket, buffer, (long) BUFFER, 0)));
     }
 
-    /** The next datagram, if there is one already. */
+    /** Returns the next datagram, if any, without waiting. */
     Optional<ByteBuffer> poll() throws IOException {
         long size =
                 result(
@@ -126,7 +125,7 @@ final class KernelSocket implements AutoCloseable {
         try {
             call(() -> (int) CLOSE.invokeExact(state, socket));
         } catch (IOException e) {
-            // Linux closes the descriptor whatever it answers.
+            // Linux closes the descriptor even if it reports an error.
         } finally {
             arena.close();
         }
@@ -184,7 +183,7 @@ final class KernelSocket implements AutoCloseable {
                         ValueLayout.JAVA_INT));
     }
 
-    // Java has no other way to such a socket; what is called here takes no pointer it keeps.
+    // Java has no other API for these sockets. None of the functions retains a pointer.
     @SuppressWarnings("restricted")
     private static MethodHandle function(String name, FunctionDescriptor shape) {
         return LINKER.downcallHandle(

@@ -7,10 +7,10 @@ import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 
 /**
- * An IPv4 address that an interface has for a time only: the kernel takes it away at the end, by
- * {@code rtnetlink(7)}. Changing it needs CAP_NET_ADMIN. Safe from any thread.
+ * Assigns an IPv4 address to a network interface for a limited time, using {@code rtnetlink(7)}.
+ * The kernel removes it on expiry. Requires CAP_NET_ADMIN. Thread-safe.
  *
- * @param networkInterface its index
+ * @param networkInterface the interface index
  */
 public record LentAddress(Inet4Address address, int networkInterface) {
 
@@ -31,7 +31,7 @@ public record LentAddress(Inet4Address address, int networkInterface) {
     private static final int EPERM = 1;
     private static final int EADDRNOTAVAIL = 99;
 
-    /** Gives the interface the address, or more time with it; whole seconds. */
+    /** Assigns the address or renews its lifetime, in whole seconds. */
     public void lend(Duration time) throws IOException {
         int size = HEAD + 2 * ADDRESS + LIFETIME;
         int seconds = Math.toIntExact(time.toSeconds());
@@ -45,7 +45,7 @@ public record LentAddress(Inet4Address address, int networkInterface) {
         }
     }
 
-    /** Takes the address away at once, if it is there. */
+    /** Removes the address immediately, if it is assigned. */
     public void takeBack() throws IOException {
         int error = ask(request(HEAD + 2 * ADDRESS, RTM_DELADDR, REQUEST_AND_ACK));
         if (error != 0 && error != EADDRNOTAVAIL) {
@@ -63,7 +63,7 @@ public record LentAddress(Inet4Address address, int networkInterface) {
         return request;
     }
 
-    /** The error's number; 0 for none. */
+    /** Sends a request and returns its errno; 0 on success. */
     private static int ask(ByteBuffer request) throws IOException {
         try (Netlink netlink = new Netlink(NETLINK_ROUTE)) {
             netlink.send(request.rewind());

@@ -30,7 +30,9 @@ public final class LocalAddresses {
         }
     }
 
-    /** Whether a host is an IP address that this machine does not have; false for a name. */
+    /**
+     * Returns whether a host is an IP address that this machine does not have; false for a name.
+     */
     public static boolean lacks(String host) {
         try {
             InetAddress address = InetAddress.ofLiteral(host);

@@ -13,8 +13,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The machines on the network of an interface, asked and told by ARP (RFC 826) as RFC 5227 says.
- * Needs CAP_NET_RAW. Blocks; safe from any thread.
+ * Probes for and announces IPv4 addresses on a local network with ARP (RFC 826, RFC 5227). Requires
+ * CAP_NET_RAW. Blocking and thread-safe.
  */
 public final class Neighbours {
 
@@ -39,21 +39,21 @@ public final class Neighbours {
         this.mac = mac;
     }
 
-    /** Those of an interface; absent if it has none, such as a tunnel. */
+    /** Returns a client for an interface; empty if it has no MAC address, like a tunnel. */
     public static Optional<Neighbours> of(NetworkInterface at) throws IOException {
         return Optional.ofNullable(at.getHardwareAddress())
                 .filter(mac -> mac.length == NOBODY.length)
                 .map(mac -> new Neighbours(at.getIndex(), mac));
     }
 
-    /** Tells all that an address is here, so that they forget where it was. */
+    /** Sends a gratuitous ARP so that neighbours update their caches. */
     public void announce(Inet4Address address) throws IOException {
         try (KernelSocket socket = open()) {
             socket.send(question(address.getAddress(), address));
         }
     }
 
-    /** The hardware address of another machine that has an address, as {@code aa:bb:…}. */
+    /** Returns the MAC address ({@code aa:bb:…}) of another machine that uses an address. */
     public Optional<String> owner(InetAddress address) throws IOException {
         try (KernelSocket socket = open()) {
             for (int look = 0; look < PROBES * LOOKS; look++) {
@@ -86,7 +86,7 @@ public final class Neighbours {
                 : Optional.of(HexFormat.ofDelimiter(":").formatHex(sender));
     }
 
-    /** Who has an address? To tell something of an address, its owner asks for it. */
+    /** Builds an ARP request. An announcement is a request for the sender's own address. */
     private ByteBuffer question(byte[] from, InetAddress address) {
         ByteBuffer frame = ByteBuffer.allocate(FRAME);
         frame.put(EVERYBODY).put(mac).putShort(ARP);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** One conversation with the kernel over a netlink socket (RFC 3549). For one thread. */
+/** Exchanges messages with the kernel over netlink (RFC 3549). Not thread-safe. */
 final class Netlink implements AutoCloseable {
 
     private final KernelSocket socket;
@@ -14,7 +14,7 @@ final class Netlink implements AutoCloseable {
         socket = new KernelSocket(KernelSocket.AF_NETLINK, family);
     }
 
-    /** A buffer in the machine's byte order, as netlink wants it. */
+    /** Allocates a buffer in native byte order, as netlink requires. */
     static ByteBuffer message(int size) {
         return ByteBuffer.allocate(size).order(ByteOrder.nativeOrder());
     }
@@ -23,7 +23,7 @@ final class Netlink implements AutoCloseable {
         socket.send(message);
     }
 
-    /** The next datagram: one or more messages. */
+    /** Returns the next datagram, which holds one or more messages. */
     ByteBuffer receive() throws IOException {
         return socket.receive();
     }

@@ -11,21 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The kernel's table of TCP connections, by {@code sock_diag(7)}. Ending one needs CAP_NET_ADMIN
- * and a kernel built with CONFIG_INET_DIAG_DESTROY. Safe from any thread; each call is one short
- * conversation with the kernel.
+ * Lists and closes this machine's TCP connections with {@code sock_diag(7)}. Closing requires
+ * CAP_NET_ADMIN and a kernel built with CONFIG_INET_DIAG_DESTROY. Thread-safe; each call opens its
+ * own socket.
  */
 public final class SocketDiag {
 
-    /** What became of a connection that was to be ended. */
+    /** The result of closing a connection. */
     public enum Outcome {
-        /** It is ended; its client was sent a reset. */
+        /** The connection was closed and its client was sent a reset. */
         ENDED,
-        /** It was not there any more. */
+        /** The connection no longer existed. */
         GONE,
-        /** This kernel cannot. */
+        /** The kernel does not support the operation. */
         UNSUPPORTED,
-        /** This process may not. */
+        /** This process lacks permission. */
         FORBIDDEN
     }
 
@@ -53,9 +53,8 @@ public final class SocketDiag {
     private static final int EOPNOTSUPP = 95;
 
     /**
-     * Ends exactly this connection, in whatever state it is. It is found first and then ended by
-     * the kernel's own cookie for it: by its addresses alone, the listener would be found, and
-     * closed, where the connection is gone already.
+     * Closes exactly this connection, in any state. It is looked up first and closed by its kernel
+     * cookie: if it were already gone, its addresses alone would match and close the listener.
      */
     public Outcome end(Flow flow) throws IOException {
         try (Netlink netlink = new Netlink(NETLINK_SOCK_DIAG)) {
@@ -80,7 +79,7 @@ public final class SocketDiag {
         return netlink.receive();
     }
 
-    /** The established and half-closed connections that came in on a local port. */
+    /** Returns the established and half-closed connections on a local port. */
     public List<Flow> on(int localPort) throws IOException {
         List<Flow> found = new ArrayList<>();
         collect(AF_INET, localPort, found);

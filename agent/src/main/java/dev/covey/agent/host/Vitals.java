@@ -3,11 +3,11 @@ package dev.covey.agent.host;
 import java.io.IOException;
 
 /**
- * A machine's load.
+ * A sample of a machine's CPU, memory, network and disk usage.
  *
- * @param cpu share of all cores that was busy since the reading before, 0-1
- * @param memoryUsedBytes what could not be given to a new program
- * @param receivedBytesPerSecond of all interfaces but loopback
+ * @param cpu busy fraction of all cores since the previous sample, 0-1
+ * @param memoryUsedBytes total minus available memory
+ * @param receivedBytesPerSecond on all interfaces except loopback
  * @param diskTotalBytes of the file system that holds the data directory
  */
 public record Vitals(
@@ -19,14 +19,14 @@ public record Vitals(
         long diskUsedBytes,
         long diskTotalBytes) {
 
-    /** Before the first reading. */
+    /** The value before the first sample. */
     public static final Vitals NONE = new Vitals(0, 0, 0, 0, 0, 0, 0);
 
-    /** Where the load is read. For one thread at a time. */
+    /** Samples a machine's metrics. Not thread-safe. */
     @FunctionalInterface
     public interface Source {
         /**
-         * The load now; rates are since the call before, and zero at the first.
+         * Takes a sample. Rates cover the time since the previous call and are zero on the first.
          *
          * @param now monotonic nanoseconds
          */

@@ -28,10 +28,10 @@ public final class VitalsReader implements Vitals.Source {
     private record Traffic(long received, long sent) {}
 
     /**
-     * A reader.
+     * Creates a reader.
      *
      * @param proc usually {@code /proc}
-     * @param disk a path on the file system whose room counts
+     * @param disk a path on the file system to measure
      */
     public VitalsReader(Path proc, Path disk) {
         this.proc = proc;
@@ -114,7 +114,7 @@ public final class VitalsReader implements Vitals.Source {
         return whole <= 0 ? 0 : Math.clamp((double) part / whole, 0, 1);
     }
 
-    // An interface that vanished takes its counters along: no rate is better than a negative one.
+    // The totals drop when an interface is removed; report zero instead of a negative rate.
     private static long rate(long bytes, double seconds) {
         return bytes <= 0 || seconds <= 0 ? 0 : Math.round(bytes / seconds);
     }

@@ -1,7 +1,6 @@
 /**
- * The machine under the agent, Linux only: what the kernel says about its load, and its open
- * connections, which can be listed and ended one by one; the addresses that it has for a time, and
- * its neighbours on the network.
+ * Gives the agent access to the Linux host: load metrics, listing and closing TCP connections,
+ * temporary IP addresses, and ARP.
  */
 @NullMarked
 package dev.covey.agent.host;

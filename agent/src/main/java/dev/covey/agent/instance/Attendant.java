@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Does errands: logs, commands and restarts of instances, and images. Safe from any thread. */
+/**
+ * Handles the masters' requests to a worker: instance logs, commands, restarts, snapshots and image
+ * pulls. Thread-safe.
+ */
 public final class Attendant implements Errands {
 
-    /** More at once are refused: each has a thread and a connection to the engine. */
+    /** Further requests are rejected, because each takes a thread and an engine connection. */
     private static final int MOST = 16;
 
     private final Console console;
@@ -24,7 +27,7 @@ public final class Attendant implements Errands {
     private final Tasks tasks;
     private final Semaphore free = new Semaphore(MOST);
 
-    /** Does them on threads of these tasks. */
+    /** Creates a handler that runs requests on {@code tasks}. */
     public Attendant(Console console, Restarts restarts, ImageMaker images, Tasks tasks) {
         this.console = console;
         this.restarts = restarts;
@@ -47,7 +50,7 @@ public final class Attendant implements Errands {
                                             + " later.");
                         }
                     } catch (IOException e) {
-                        // Who asked has gone.
+                        // The caller has disconnected.
                     } finally {
                         if (isFree) {
                             free.release();
@@ -91,7 +94,7 @@ public final class Attendant implements Errands {
         }
     }
 
-    /** What comes of one errand, on its way to who asked. */
+    /** Streams the response to one request back to the caller. */
     private static final class Reply implements ImageMaker.Output {
         private final String errand;
         private final Exchange<Told, Said> master;

@@ -9,43 +9,46 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.Consumer;
 
-/** What people do with containers of instances. Blocks; safe for use by many threads. */
+/**
+ * Container operations that users request: reading logs, running commands and exporting images.
+ * Blocking and thread-safe.
+ */
 public interface Console {
 
-    /** Where what a container says goes. */
+    /** Receives a container's output. */
     interface Output {
-        /** It has begun; what fails from now on fails in the middle. */
+        /** Signals that the operation has started; later failures occur mid-stream. */
         void begun() throws IOException;
 
-        /** Something it said. */
+        /** Writes a chunk of standard output. */
         void output(byte[] bytes) throws IOException;
 
-        /** Something it said about errors. */
+        /** Writes a chunk of standard error. */
         void errors(byte[] bytes) throws IOException;
 
-        /** Whether nobody listens any more. */
+        /** Returns whether the caller has disconnected. */
         boolean isGone();
     }
 
-    /** Where what is typed comes from. */
+    /** Provides a command's standard input. */
     interface Input {
         /**
-         * Read by one thread.
+         * Returns the input stream, for one thread to read.
          *
-         * @param resized is told when the terminal becomes another size
+         * @param resized called when the terminal is resized
          */
         InputStream typed(Consumer<Size> resized);
     }
 
-    /** Passes on what it has said, and what it says while somebody listens if that is asked for. */
+    /** Streams an instance's log and, if requested, follows it until the caller disconnects. */
     void readLog(String instance, ReadLog what, Output out) throws EngineException;
 
-    /** Writes an image of what is on its disk now, as {@code docker save} does. */
+    /** Exports an instance's current disk as an image in {@code docker save} format. */
     void save(String instance, OutputStream to) throws EngineException;
 
-    /** Writes an image from a registry, in the same way. */
+    /** Pulls an image from a registry and exports it in {@code docker save} format. */
     void pull(Pull what, OutputStream to) throws EngineException;
 
-    /** Runs a command beside what it runs; returns its exit code. */
+    /** Runs a command in an instance and returns its exit code. */
     int run(String instance, RunCommand what, Input in, Output out) throws EngineException;
 }

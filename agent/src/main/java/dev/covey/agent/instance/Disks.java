@@ -10,16 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has instances stay within the disk that their flavor gives them. What runs containers can see to
- * that on some file systems only; so what they have written is counted now and then, and one that
- * has written too much is stopped before it takes the others' room. Its steps are for one thread,
- * all else is for the keeper's.
+ * Stops instances that exceed the disk size of their flavor. Container engines enforce quotas only
+ * on some file systems, so this class measures usage periodically. One thread steps it; the other
+ * methods are for the thread of the {@link Keeper}.
  */
 public final class Disks implements Loop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Disks.class);
 
-    /** To count, the engine looks at each file that they have written. */
+    /** Measuring is expensive: the engine visits every file that the containers have written. */
     private static final Duration LOOK = Duration.ofSeconds(30);
 
     private static final long MEGABYTE = 1_000_000;
@@ -28,7 +27,7 @@ public final class Disks implements Loop.Step {
     private final Engine engine;
     private final Map<String, Long> written = new ConcurrentHashMap<>();
 
-    /** Counts what an engine's containers have written, where a limit is desired. */
+    /** Creates an enforcer. It measures only while some instance has a disk limit. */
     public Disks(Desired desired, Engine engine) {
         this.desired = desired;
         this.engine = engine;
@@ -50,8 +49,8 @@ public final class Disks implements Loop.Step {
     }
 
     /**
-     * Stops one that has written too much since it was asked about last. It is started again as one
-     * that ended is: for long enough that somebody can make room in it.
+     * Stops an instance if a new measurement exceeds its limit. It is restarted like one that
+     * exited, and runs long enough for a user to free space.
      */
     void keepWithin(InstanceItem instance) throws EngineException {
         Long bytes = written.remove(instance.getId());

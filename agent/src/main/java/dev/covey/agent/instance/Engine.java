@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs containers. Every call may be repeated. Blocks; for one thread. */
+/**
+ * Manages the containers and images of a worker's instances. Calls are idempotent and block. Not
+ * thread-safe.
+ */
 public interface Engine {
 
     /**
@@ -26,33 +29,33 @@ public interface Engine {
         }
     }
 
-    /** Whether there is something that runs containers; asks nobody if it can tell so. */
+    /** Returns whether a container engine is available, if possible without contacting it. */
     boolean isThere();
 
-    /** The containers of this node's instances, by the id of the instance. */
+    /** Returns this node's containers by instance id. */
     Map<String, Container> containers() throws EngineException;
 
-    /** How many bytes each that runs has written to its disk, beside its image. May take long. */
+    /** Returns the size in bytes of each running instance's writable layer. May be slow. */
     Map<String, Long> written() throws EngineException;
 
-    /** Whether an image is here. */
+    /** Returns whether the engine has an image. */
     boolean hasImage(String digest) throws EngineException;
 
-    /** Takes in the content of an image. */
+    /** Imports an image from a file. */
     void load(String digest, String layout, Path content) throws EngineException;
 
-    /** Makes an instance's container without starting it. */
+    /** Creates an instance's container without starting it. */
     void create(InstanceItem instance) throws EngineException;
 
-    /** Starts it. */
+    /** Starts an instance's container. */
     void start(String instance) throws EngineException;
 
-    /** Has it end, and ends it if it does not in time. */
+    /** Stops an instance's container, killing it after a grace period. */
     void stop(String instance) throws EngineException;
 
-    /** Deletes it with what it has written. */
+    /** Deletes an instance's container and its data. */
     void remove(String instance) throws EngineException;
 
-    /** Deletes images that no container needs any more, except these. */
+    /** Deletes unused images, except the given ones. */
     void keepImages(Set<String> digests) throws EngineException;
 }

@@ -1,16 +1,16 @@
 package dev.covey.agent.instance;
 
-/** Why an instance is not as it should be; the message is for people. */
+/** Thrown when an operation on a container or image fails. The message is shown to users. */
 public final class EngineException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** With one sentence. */
+    /** Creates an exception with a message for users. */
     public EngineException(String message) {
         super(message);
     }
 
-    /** With one sentence and what was behind it. */
+    /** Creates an exception with a message for users and a cause. */
     public EngineException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -32,7 +32,7 @@ public final class Gauge implements Loop.Step {
     private ContentionReader.CpuTicks ticks = new ContentionReader.CpuTicks(0, 0);
     private long readAt;
 
-    /** Reads what the kernel counts. */
+    /** Creates a sampler that reads cgroup counters. */
     public Gauge(ControlGroups groups, Clock clock) {
         this(groups, new ContentionReader(Path.of("/proc")), clock);
     }
@@ -44,7 +44,7 @@ public final class Gauge implements Loop.Step {
         this.readAt = clock.nanos();
     }
 
-    /** Takes note of the containers that there are. */
+    /** Updates the set of containers to sample. */
     void watch(Map<String, InstanceItem> instances, Map<String, Engine.Container> containers) {
         Map<String, InstanceItem> running = new HashMap<>();
         containers.forEach(
@@ -81,9 +81,7 @@ public final class Gauge implements Loop.Step {
         return meters.isEmpty() ? APART : SAMPLE_INTERVAL;
     }
 
-    /**
-     * How busy they were within the last seconds; those that have just been started say nothing.
-     */
+    /** Returns the load over the last few seconds. Newly started instances are omitted. */
     public List<InstanceLoad> read() {
         return loads;
     }

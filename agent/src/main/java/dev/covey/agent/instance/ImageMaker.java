@@ -14,18 +14,18 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Makes images for the masters, which must know the digest of a content before it comes: so it lies
- * on this worker's disk for a while. Safe from any thread.
+ * Sends instance snapshots and pulled images to a master. The master needs the digest before the
+ * content, so each image is first written to a temporary file. Thread-safe.
  *
- * @param directory for what is on its way
+ * @param directory holds the temporary files
  */
 public record ImageMaker(Console console, Path directory) {
 
     private static final int PIECE = 256 << 10;
 
-    /** Where an image goes. */
+    /** Receives an exported image. */
     interface Output extends Console.Output {
-        /** What follows as output. */
+        /** Announces the digest and length of the output that follows. */
         void content(Content content) throws IOException;
     }
 
@@ -35,12 +35,12 @@ public record ImageMaker(Console console, Path directory) {
         void write(OutputStream to) throws EngineException;
     }
 
-    /** Sends what is on the disk of an instance now. */
+    /** Sends a snapshot of an instance's disk. */
     void snapshot(String instance, Output out) throws EngineException, IOException {
         send(to -> console.save(instance, to), out);
     }
 
-    /** Sends what a registry has. */
+    /** Pulls an image from a registry and sends it. */
     void pull(Pull what, Output out) throws EngineException, IOException {
         send(to -> console.pull(what, to), out);
     }

@@ -4,17 +4,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gets the contents of images from masters. For one thread; does not wait. */
+/**
+ * Downloads images from the masters to a worker in the background. Non-blocking; not thread-safe.
+ */
 public interface ImageSupply {
 
     /**
-     * The content's file, or nothing while it is on its way, which this begins.
+     * Returns the image file, or empty while it is downloading. Starts the download if necessary.
      *
-     * @param bytes how long it is
-     * @throws EngineException if it did not come; another call tries again
+     * @param bytes the size of the image
+     * @throws EngineException if the download failed; the next call retries
      */
     Optional<Path> get(String digest, long bytes) throws EngineException;
 
-    /** Forgets what was got, except these. */
+    /** Discards all downloads except the given ones. */
     void keepOnly(Set<String> digests);
 }

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The step machine that brings containers to what is desired. What fails is tried again, ever more
- * slowly. For one thread.
+ * Reconciles this worker's containers with its assigned instances, retrying failures with
+ * exponential backoff. Not thread-safe.
  */
 public final class Keeper implements Loop.Step {
 
@@ -43,8 +43,8 @@ public final class Keeper implements Loop.Step {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     /**
-     * How long the masters must have been heard without them naming an instance before its disk is
-     * deleted: a work list that was lost, or is older than the instance, must cost nobody anything.
+     * How long an instance must stay unassigned, while connected to a master, before its disk is
+     * deleted. Lost or outdated assignments must not destroy data.
      */
     private static final Duration CERTAINTY = Duration.ofSeconds(10);
 
@@ -62,7 +62,7 @@ public final class Keeper implements Loop.Step {
     private final Map<String, Trouble> troubles = new HashMap<>();
     private final Map<String, Long> unnamedSince = new HashMap<>();
 
-    /** Those that ran when they were looked at last. */
+    /** The instances that were running at the last check. */
     private final Set<String> started = new HashSet<>();
 
     private final Set<String> awaited = new HashSet<>();
@@ -70,10 +70,10 @@ public final class Keeper implements Loop.Step {
     /** Instances known never to have run here. They have no data, so masters may move them. */
     private final Set<String> neverStarted = new HashSet<>();
 
-    /** Images that were kept last; nobody knows what an agent before this one left. */
+    /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
 
-    /** Something that failed, and when it is tried again. */
+    /** An instance's last failure and the time of the next attempt. */
     private record Trouble(String why, Duration pause, long retryAt) {
         Trouble again(String reason, long now) {
             Duration longer = pause.multipliedBy(2);
@@ -83,14 +83,14 @@ public final class Keeper implements Loop.Step {
     }
 
     /**
-     * What a keeper works with.
+     * The reconciler's dependencies.
      *
-     * @param capacity what the machine has
-     * @param inTouch whether a master takes this node's heartbeats
-     * @param restarts what people want to be started again
-     * @param permits what of singletons may run
-     * @param gauge sees how busy they are
-     * @param disks sees to it that they write no more than they may
+     * @param capacity the machine's resources
+     * @param inTouch whether a master acknowledges this node's heartbeats
+     * @param restarts restarts that users have requested
+     * @param permits decides which singletons may run
+     * @param gauge samples the instances' load
+     * @param disks enforces disk limits
      */
     public record Ports(
             Engine engine,
@@ -103,9 +103,9 @@ public final class Keeper implements Loop.Step {
             Disks disks) {}
 
     /**
-     * Keeps the instances of a desired state.
+     * Creates a reconciler.
      *
-     * @param memory remembers what was named
+     * @param memory persists which instances were assigned
      */
     public Keeper(Desired desired, Ports ports, Report report, MasterBook.Shelf memory) {
         this.desired = desired;
@@ -162,7 +162,7 @@ public final class Keeper implements Loop.Step {
         return LOOK;
     }
 
-    /** What cannot be deleted harms no instance. */
+    /** A failed cleanup is only a warning, because it affects no instance. */
     private void clean(Map<String, InstanceItem> wanted, Set<String> there, long said, long now) {
         try {
             remove(wanted.keySet(), there, said, now);
@@ -193,7 +193,7 @@ public final class Keeper implements Loop.Step {
             String state = bring(one, container);
             boolean lately = before != null && now - before.retryAt() < LONGEST_PAUSE.toNanos();
             if (!lately) {
-                troubles.remove(one.getId()); // what ends again soon is started ever more slowly
+                troubles.remove(one.getId()); // until now, a new crash increased the backoff
             }
             return status(one, state, why(state));
         } catch (EngineException e) {
@@ -209,7 +209,7 @@ public final class Keeper implements Loop.Step {
         return status(one, neverStarted.contains(one.getId()) ? "unstartable" : "failed", why);
     }
 
-    /** Ends what is to be started again. */
+    /** Stops an instance whose restart was requested. */
     private Optional<Engine.Container> stopped(
             InstanceItem one, Optional<Engine.Container> container, CompletableFuture<String> asked)
             throws EngineException {
@@ -224,7 +224,7 @@ public final class Keeper implements Loop.Step {
         return container.map(before -> new Engine.Container(before.id(), false, before.exitCode()));
     }
 
-    /** Does the next thing that is to be done; returns how the instance is then. */
+    /** Moves an instance towards its desired state and returns the resulting state. */
     private String bring(InstanceItem one, Optional<Engine.Container> container)
             throws EngineException {
         if (!one.getTrouble().isEmpty()) {
@@ -262,7 +262,7 @@ public final class Keeper implements Loop.Step {
                                     container.map(Engine.Container::exitReason).orElse("code 0")));
         }
         if (running) {
-            started.remove(one.getId()); // else it would seem to have ended by itself
+            started.remove(one.getId()); // so that a quota stop is not taken for a crash
             disks.keepWithin(one);
         } else {
             engine.start(one.getId());
@@ -281,7 +281,7 @@ public final class Keeper implements Loop.Step {
         };
     }
 
-    /** Without a leash no singleton runs here. */
+    /** A singleton may run only under the watchdog. */
     private boolean mayRun(String instance, Optional<Engine.Container> known)
             throws EngineException {
         Engine.Container container =
@@ -343,7 +343,7 @@ public final class Keeper implements Loop.Step {
                 .formatted(forgotten.stream().map(each -> "covey-" + each).collect(joining(", ")));
     }
 
-    /** Images go with the last container that was made of them. */
+    /** Deletes an image once its last container is gone. */
     private void tidy(Map<String, InstanceItem> wanted) throws EngineException {
         Set<String> digests = new HashSet<>();
         wanted.values().forEach(one -> digests.add(one.getImage()));

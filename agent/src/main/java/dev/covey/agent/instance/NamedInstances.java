@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Remembers on the disk in which incarnation of the cluster each instance was named last. After a
- * restore the cluster knows nothing of instances that are younger than the backup: that is no
- * reason to delete their disks. For one thread.
+ * Persists the cluster incarnation in which each instance was last assigned to this worker. A
+ * restored cluster does not know instances created after the backup, and their disks must not be
+ * deleted. Not thread-safe.
  */
 final class NamedInstances {
 
@@ -19,8 +19,8 @@ final class NamedInstances {
     private final Map<String, Long> named = new TreeMap<>();
 
     /**
-     * Reads what was written, if anything was: a line for each, the id and the incarnation. What is
-     * damaged counts as not named, so that nothing of it is deleted.
+     * Loads one line per instance, with its id and incarnation. Corrupt lines are skipped, so their
+     * instances are never deleted.
      */
     NamedInstances(MasterBook.Shelf shelf) {
         this.shelf = shelf;
@@ -32,14 +32,14 @@ final class NamedInstances {
         }
     }
 
-    /** Whether there has been any that may have left something. */
+    /** Returns whether no instance can have left anything on this worker. */
     boolean isEmpty() {
         return named.isEmpty();
     }
 
     /**
-     * These are named by an incarnation; 0 for one that is not known, which changes nothing that
-     * is.
+     * Records the incarnation that assigned these instances. 0 means unknown and overwrites
+     * nothing.
      */
     void name(Set<String> instances, long incarnation) throws IOException {
         Map<String, Long> now = new TreeMap<>(named);
@@ -47,14 +47,14 @@ final class NamedInstances {
         write(now);
     }
 
-    /** Of all others nothing is left. */
+    /** Forgets all instances except the given ones. */
     void keepOnly(Set<String> instances) throws IOException {
         Map<String, Long> now = new TreeMap<>(named);
         now.keySet().retainAll(instances);
         write(now);
     }
 
-    /** Whether one that is no longer named was deleted, rather than forgotten by a restore. */
+    /** Returns whether an unassigned instance was deleted, rather than lost in a restore. */
     boolean wasDeleted(String instance, long incarnation) {
         return incarnation > 0 && named.getOrDefault(instance, 0L) == incarnation;
     }

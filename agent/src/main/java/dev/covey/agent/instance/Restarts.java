@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Instances that somebody wants to be started again. Safe from any thread. */
+/** Hands users' requests to restart an instance over to the {@link Keeper}. Thread-safe. */
 public final class Restarts {
 
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(15);
@@ -17,12 +17,12 @@ public final class Restarts {
     private final Map<String, CompletableFuture<String>> asked = new ConcurrentHashMap<>();
     private volatile Runnable wake = () -> {};
 
-    /** Calls this when one is asked for. */
+    /** Registers a listener that runs when a restart is requested. */
     public void onAsked(Runnable runnable) {
         wake = runnable;
     }
 
-    /** Has an instance stopped and started; returns once that begins. */
+    /** Requests a restart and returns once it has begun. */
     void restart(String instance) throws EngineException {
         var begun = asked.computeIfAbsent(instance, _ -> new CompletableFuture<>());
         wake.run();
@@ -42,7 +42,10 @@ public final class Restarts {
         }
     }
 
-    /** Takes one on, if it is asked for: to be told why it cannot be, or nothing. */
+    /**
+     * Takes a pending request. Complete it with the reason for rejecting it, or with an empty
+     * string.
+     */
     Optional<CompletableFuture<String>> take(String instance) {
         return Optional.ofNullable(asked.remove(instance));
     }

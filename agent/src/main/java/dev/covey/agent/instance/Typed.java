@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What somebody types, far away. Reading it passes on how large the terminal has become. */
+/**
+ * The standard input of a command in an instance, read from the master's stream. Reading also
+ * delivers terminal resize events.
+ */
 final class Typed extends InputStream {
 
     private static final Duration LOOK = Duration.ofMinutes(1);

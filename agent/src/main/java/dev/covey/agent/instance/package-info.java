@@ -1,6 +1,6 @@
 /**
- * Keeps instances as the masters want them, through whatever runs containers here. They go on when
- * the agent ends, and when no master is heard.
+ * Runs the instances that the masters assign to this worker on its container engine. Containers
+ * keep running when the agent stops or no master is reachable.
  */
 @NullMarked
 package dev.covey.agent.instance;

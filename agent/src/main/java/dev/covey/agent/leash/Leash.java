@@ -5,27 +5,27 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Ends containers whose time is over, without the agent. Times are nanoseconds of the clock that
- * {@link Permits} goes by. Safe from any thread.
+ * Stops singleton instances whose lease has expired, even if the agent hangs or dies. Times are
+ * nanoseconds on the clock of {@link Permits}. Thread-safe.
  */
 public interface Leash {
 
-    /** Whether this machine can have one. */
+    /** Returns whether this machine can run a watchdog. */
     boolean isThere();
 
-    /** Until when each instance may run, as an agent before this one has said. */
+    /** Returns the lease deadlines by instance, including those that a previous agent set. */
     Map<String, Long> permitted();
 
-    /** Until when each instance may run now; all others may not. Does not wait. */
+    /** Replaces all lease deadlines; instances without one may not run. Does not block. */
     void permit(Map<String, Long> until);
 
     /**
-     * Takes hold of an instance's container before it is started. Returns once that is certain.
+     * Starts watching a container before it is started, and waits for the watchdog to confirm.
      *
-     * @throws IOException if nothing would end it
+     * @throws IOException if the watchdog is not running
      */
     void tie(String instance, String container) throws IOException;
 
-    /** Lets go of all others, whose containers are deleted. */
+    /** Stops watching all other instances, whose containers have been deleted. */
     void holdOnly(Set<String> instances) throws IOException;
 }

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Which singletons may run here, and until when. The session asks for it with each heartbeat; who
- * keeps instances goes by it. Safe from any thread.
+ * Tracks which singleton instances may run on this worker, and until when. The session renews the
+ * leases with each heartbeat, and the container reconciler checks them. Thread-safe.
  */
 public final class Permits {
 
@@ -25,9 +25,9 @@ public final class Permits {
     private volatile Runnable grant = () -> {};
 
     /**
-     * Goes on with what was permitted before.
+     * Resumes the leases that the watchdog already has.
      *
-     * @param clock in nanoseconds; must count while the machine sleeps, and never step
+     * @param clock in nanoseconds; must run during suspend and never jump
      */
     public Permits(LongSupplier clock, Leash leash) {
         this.clock = clock;
@@ -35,18 +35,21 @@ public final class Permits {
         this.until = new HashMap<>(leash.permitted());
     }
 
-    /** Calls one when there is something new to ask for, the other when something new may run. */
+    /**
+     * Registers two listeners: for a change of the desired singletons, and for a newly granted
+     * lease.
+     */
     public void onChange(Runnable wished, Runnable granted) {
         wish = wished;
         grant = granted;
     }
 
-    /** What holds the containers. */
+    /** Returns the watchdog that enforces the leases. */
     public Leash leash() {
         return leash;
     }
 
-    /** These are to run here. */
+    /** Sets the singletons that are assigned to this worker. */
     public void want(Set<String> singletons) {
         synchronized (this) {
             begun = true;
@@ -59,28 +62,28 @@ public final class Permits {
         wish.run();
     }
 
-    /** Whether there are some that masters have not been asked about. */
+    /** Returns whether a new singleton's lease has not been requested yet. */
     public synchronized boolean isUrgent() {
         return urgent;
     }
 
-    /** What masters are to be asked about; they are, after this. */
+    /** Returns the singletons for the next heartbeat and marks them as requested. */
     public synchronized Set<String> asked() {
         urgent = false;
         return new TreeSet<>(wanted);
     }
 
-    /** The moment, to be read before a heartbeat is sent. */
+    /** Returns the time on the lease clock. Read it before sending a heartbeat. */
     public long now() {
         return clock.getAsLong();
     }
 
-    /** Masters have confirmed some, in answer to a heartbeat that was sent at a moment. */
+    /** Extends the leases that the master confirmed, counting from when the heartbeat was sent. */
     public void confirmed(Collection<String> singletons, long sentAt) {
         boolean news = false;
         synchronized (this) {
             if (!begun) {
-                return; // what an agent before this one was permitted is not over yet
+                return; // keep the previous agent's leases for now
             }
             long now = now();
             long end = sentAt + SingletonTimes.STOPPED.toNanos();
@@ -98,12 +101,12 @@ public final class Permits {
         }
     }
 
-    /** Whether one may run now. */
+    /** Returns whether a singleton has a valid lease. */
     public synchronized boolean allow(String singleton) {
         return now() < until.getOrDefault(singleton, Long.MIN_VALUE);
     }
 
-    /** Whether one may run now; its container is held by the leash from now on. */
+    /** Puts a container under the watchdog and returns whether it has a valid lease. */
     public boolean holds(String singleton, String container) throws IOException {
         leash.tie(singleton, container);
         return allow(singleton);

@@ -19,18 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leash that is a shell script in a process of its own: it runs only while there are containers
- * to hold, outlives the agent, and ends them when it is ended itself.
+ * Runs the singleton watchdog as a shell script in a separate process. The process exists only
+ * while it has containers to watch, outlives the agent, and stops the containers if it is
+ * terminated.
  */
 public final class ProcessLeash implements Leash {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLeash.class);
     private static final Duration GRACE = SingletonTimes.KILLED.minus(SingletonTimes.STOPPED);
 
-    /** It looks five times a second: one that is older has ended or hangs. */
+    /**
+     * The script reports five times a second; an older report means that it has exited or hangs.
+     */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    /** Neither a child of this process nor in its session: nobody who ends this one ends that. */
+    /**
+     * Detaches the script from this process and its session, so stopping the agent does not stop
+     * it.
+     */
     static final List<String> DETACHED = List.of("/bin/sh", "-c", "setsid \"$@\" &", "covey-leash");
 
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(3);
@@ -44,16 +50,16 @@ public final class ProcessLeash implements Leash {
     private final Map<String, String> tied = new HashMap<>();
     private long number;
 
-    /** What the process has read last, and when. */
+    /** The feed version that the script read last, and when. */
     private record Seen(long number, long at) {}
 
     /**
-     * Goes on with what an agent before this one has written.
+     * Resumes from the feed that a previous agent wrote.
      *
-     * @param directory in memory, so that no ailing disk delays it
-     * @param home the node's data directory: without it nothing is to run
-     * @param clock nanoseconds since the machine was started, as /proc/uptime counts
-     * @param launcher what starts a process that outlives this one and its service
+     * @param directory on a tmpfs, so that a failing disk cannot delay it
+     * @param home the node's data directory; nothing may run once it is gone
+     * @param clock nanoseconds since boot, as in /proc/uptime
+     * @param launcher the command prefix for a process that outlives this one and its service
      */
     public ProcessLeash(Path directory, Path home, LongSupplier clock, List<String> launcher)
             throws IOException {
@@ -72,13 +78,13 @@ public final class ProcessLeash implements Leash {
     }
 
     /**
-     * The leash of a node on this machine.
+     * Creates the watchdog for a node on this machine.
      *
-     * @param node its id
+     * @param node the node's id
      */
     public static ProcessLeash of(String node, Path home, LongSupplier clock) throws IOException {
         Path memory = Path.of(Files.isWritable(Path.of("/run")) ? "/run/covey" : "/dev/shm/covey");
-        // systemd ends what a service leaves behind: the leash becomes a service of its own.
+        // systemd kills a service's leftover processes, so the watchdog gets its own unit.
         List<String> launcher =
                 Files.isDirectory(Path.of("/run/systemd/system"))
                         ? List.of(
@@ -157,7 +163,7 @@ public final class ProcessLeash implements Leash {
         return seen.number() >= due && clock.getAsLong() - seen.at() < FRESH.toNanos();
     }
 
-    /** It may be just being written. */
+    /** Tolerates a partly written file. */
     private Seen seen() throws IOException {
         Path file = directory.resolve("seen");
         String text = Files.exists(file) ? Files.readString(file) : "";
@@ -202,7 +208,7 @@ public final class ProcessLeash implements Leash {
             return;
         }
         if (tied.isEmpty()) {
-            Files.deleteIfExists(directory.resolve("feed")); // the process ends by itself
+            Files.deleteIfExists(directory.resolve("feed")); // the script then exits
         } else {
             write();
         }

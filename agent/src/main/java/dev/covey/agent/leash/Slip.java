@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is written down for the leash's process, in a file that is replaced as a whole: a number,
- * then a line for each container.
+ * The file through which the agent passes lease deadlines to the watchdog script. It holds a
+ * version number and one line per container, and is replaced atomically.
  *
- * @param number rises with each change
+ * @param number increases with each change
  * @param containers by instance
  */
 record Slip(long number, Map<String, Container> containers) {
@@ -23,9 +23,9 @@ record Slip(long number, Map<String, Container> containers) {
     private static final long HUNDREDTH = Duration.ofMillis(10).toNanos();
 
     /**
-     * A container that is held.
+     * A watched container.
      *
-     * @param until in nanoseconds since the machine was started
+     * @param until the lease deadline in nanoseconds since boot
      */
     record Container(String id, long until) {}
 
@@ -34,7 +34,7 @@ record Slip(long number, Map<String, Container> containers) {
         containers = Map.copyOf(containers);
     }
 
-    /** What the file says; nothing if there is none, or none that is sound. */
+    /** Reads the file; returns an empty feed if it is missing. */
     static Slip read(Path file) throws IOException {
         Map<String, Container> containers = new HashMap<>();
         if (!Files.exists(file)) {
@@ -52,7 +52,7 @@ record Slip(long number, Map<String, Container> containers) {
     /**
      * Replaces the file.
      *
-     * @param grace between being asked to end and being killed
+     * @param grace the time between asking a container to stop and killing it
      */
     void write(Path file, Duration grace) throws IOException {
         List<String> lines = new ArrayList<>();

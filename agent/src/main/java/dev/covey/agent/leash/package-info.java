@@ -1,8 +1,7 @@
 /**
- * What keeps an instance that must never run twice from running on where no master confirms it.
- * Masters confirm it with each heartbeat; its time is counted from when that heartbeat was sent, by
- * a clock that also counts while the machine sleeps. A process outside the agent ends it when its
- * time is over, so that an agent that hangs or dies costs no promise.
+ * Ensures that a singleton instance stops when its worker loses contact with the masters. Each
+ * heartbeat renews a lease, counted from when it was sent on a clock that also runs during suspend.
+ * A watchdog process stops the instance on expiry, even if the agent hangs or dies.
  */
 @NullMarked
 package dev.covey.agent.leash;

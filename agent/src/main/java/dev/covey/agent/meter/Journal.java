@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The durable count of a node's traffic. Every method returns when what it changed is on the disk,
- * or throws and has changed nothing. Bounded: at most {@value Tally#MOST_SEALED} batches wait for
- * their commit; beyond that, bytes are added up per user. Safe from any thread.
+ * Records users' traffic on the node's disk until the masters have committed it. Each method
+ * returns once its change is on disk, or throws and changes nothing. At most {@value
+ * Tally#MOST_SEALED} batches await their commit; further bytes are summed per user. Thread-safe.
  */
 public final class Journal implements Usage, AutoCloseable {
 
@@ -40,20 +40,21 @@ public final class Journal implements Usage, AutoCloseable {
     private boolean rebase;
     private boolean gapPending;
 
-    /** Opens the journal in a file, which is made if it is missing. */
+    /** Opens the journal file, creating it if necessary. */
     public Journal(Path file) throws IOException {
         this(replay -> RecordLog.open(file, replay));
     }
 
-    /** Opens the journal wherever it is. */
+    /** Opens the journal on any log. */
     public Journal(Records.Place place) throws IOException {
         log = place.open(this::replay);
-        // What was lost may have been sent: it would be counted again from an older base.
+        // Lost records may have been sent already, and would be counted again from an older
+        // baseline.
         gapPending = log.damaged();
         rewriteAt = nextRewrite();
     }
 
-    /** Whether the file was damaged; the next batch says that something may be missing. */
+    /** Returns whether the file was damaged; the next batch then reports a possible gap. */
     public boolean damaged() {
         return log.damaged();
     }
@@ -63,7 +64,7 @@ public final class Journal implements Usage, AutoCloseable {
         return tally.sealed();
     }
 
-    /** Counts what a core's counters grew by since the reading before. */
+    /** Records how much the core's counters have grown since the previous reading. */
     public synchronized void count(Reading reading) throws IOException {
         if (rebase) {
             restart(reading);
@@ -71,7 +72,7 @@ public final class Journal implements Usage, AutoCloseable {
         }
         boolean begins = !reading.core().equals(tally.core());
         if (begins && latest.getCoreEpoch().equals(reading.core())) {
-            // Masters know this core, this journal does not: it was lost as a whole.
+            // The masters know this core but the journal does not, so the whole journal was lost.
             restart(reading);
             return;
         }
@@ -97,13 +98,13 @@ public final class Journal implements Usage, AutoCloseable {
         }
     }
 
-    /** The core ended after its last reading: nothing is missing of it. */
+    /** Records that the core stopped after a final reading, so no traffic is missing. */
     public synchronized void end() throws IOException {
         write(END, UsageBatch.getDefaultInstance());
         log.force();
     }
 
-    /** Makes batches of what was counted, as far as masters may be told more now. */
+    /** Seals recorded traffic into batches, up to the limit. Returns whether it sealed any. */
     public synchronized boolean seal() throws IOException {
         boolean any = false;
         while (tally.canSeal()) {
@@ -119,7 +120,7 @@ public final class Journal implements Usage, AutoCloseable {
         return any;
     }
 
-    // Counting on from an older base would count twice, so a mark from ahead makes a new base.
+    // A mark ahead of the journal resets the baseline; the old one would count traffic twice.
     @Override
     public synchronized void committed(UsageMark mark) throws IOException {
         latest = mark;

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The node's live figures, as the last readings give them. For one writer; read from any thread.
+ * Computes the host and inbound metrics that the agent sends with each heartbeat. One thread
+ * updates it; any thread may read it.
  */
 public final class Live {
 
@@ -24,13 +25,13 @@ public final class Live {
     private long beforeAt;
     private volatile Metrics metrics = Metrics.getDefaultInstance();
 
-    /** The figures for the next heartbeat. */
+    /** Returns the metrics for the next heartbeat. */
     public Metrics metrics() {
         return metrics;
     }
 
     /**
-     * Takes in the readings of one moment.
+     * Updates the metrics from new readings.
      *
      * @param now monotonic nanoseconds
      */

@@ -12,7 +12,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The step machine that reads everything once a second. For one thread. */
+/**
+ * Reads the VPN core's counters and the host's load every second, for the usage journal and the
+ * heartbeat. Not thread-safe.
+ */
 public final class Meter implements Loop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Meter.class);
@@ -26,7 +29,7 @@ public final class Meter implements Loop.Step {
     private final Report report;
     private Runnable listener = () -> {};
 
-    /** A meter. */
+    /** Creates a meter. */
     public Meter(
             VpnDriver driver, Journal journal, Live live, Vitals.Source vitals, Report report) {
         this.driver = driver;
@@ -36,7 +39,7 @@ public final class Meter implements Loop.Step {
         this.report = report;
     }
 
-    /** Calls this when there is something new for the masters. */
+    /** Registers a listener that runs when a new batch is ready to send. */
     public void onChange(Runnable wake) {
         listener = wake;
     }
@@ -66,9 +69,9 @@ public final class Meter implements Loop.Step {
     }
 
     /**
-     * The last reading before a planned stop.
+     * Takes a final reading before a clean shutdown.
      *
-     * @param coreEnds false if the core goes on, to be read again later
+     * @param coreEnds false if the core keeps running and will be read again
      */
     public void finish(boolean coreEnds) {
         try {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of users in batches. */
+/** Converts between per-user byte counts and the rows of usage batches. */
 final class Rows {
 
     private Rows() {}

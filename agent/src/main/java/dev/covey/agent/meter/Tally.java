@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the journal says, in memory: one change for each kind of record. Pure; for one thread.
+ * The in-memory state of the {@link Journal}, with one transition for each kind of record. Does no
+ * I/O; not thread-safe.
  *
  * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new
- * core before all of the old one's batches are committed, so masters see one core after another;
- * what the old one still had open goes along with the new one.
+ * core until the old one's batches are committed, so masters see one core at a time. Unsealed
+ * traffic carries over to the new core.
  */
 final class Tally {
 
@@ -37,12 +38,12 @@ final class Tally {
         return List.copyOf(sealed);
     }
 
-    /** Whether a core was counted whose last reading is missing. */
+    /** Returns whether the final reading of the current core is missing. */
     boolean cutOff() {
         return !ended;
     }
 
-    /** What a counter's value adds to what was seen of it before. */
+    /** Returns how much a user's counter has grown since its baseline. */
     Bytes growth(long user, Bytes counter) {
         Bytes before = base.getOrDefault(user, Bytes.NONE);
         boolean grew = counter.up() >= before.up() && counter.down() >= before.down();
@@ -51,14 +52,14 @@ final class Tally {
                 : counter;
     }
 
-    /** Whether masters may be told more now. */
+    /** Returns whether another batch can be sealed now. */
     boolean canSeal() {
         boolean something = !open.isEmpty() || gap;
         boolean sameCore = sealed.isEmpty() || sealed.getLast().getCoreEpoch().equals(core);
         return something && sameCore && !core.isEmpty() && sealed.size() < MOST_SEALED;
     }
 
-    /** The batch that would be sealed next. */
+    /** Returns the batch that would be sealed next. */
     UsageBatch nextBatch() {
         UsageBatch.Builder batch =
                 UsageBatch.newBuilder().setCoreEpoch(core).setSeq(nextSeq).setGap(gap);
@@ -68,12 +69,12 @@ final class Tally {
         return batch.build();
     }
 
-    /** Whether a mark is beyond everything this journal knows of: then it lost its end. */
+    /** Returns whether a mark is ahead of this journal, which means that records were lost. */
     boolean behind(UsageMark mark) {
         return mark.getCoreEpoch().equals(core) && mark.getSeq() >= nextSeq;
     }
 
-    /** A core begins, at a sequence number. */
+    /** Starts counting for a core at a sequence number. */
     void begin(UsageBatch head) {
         base.clear();
         core = head.getCoreEpoch();
@@ -118,13 +119,13 @@ final class Tally {
         ended = true;
     }
 
-    /** Forgets what is not committed; counting goes on from the next reading. */
+    /** Discards uncommitted traffic; counting resumes with the next reading. */
     void forget() {
         sealed.clear();
         open.clear();
     }
 
-    /** The head of the present core for {@link #begin}. */
+    /** Returns the current core's header for {@link #begin}. */
     UsageBatch head() {
         return UsageBatch.newBuilder().setCoreEpoch(core).setSeq(nextSeq).setGap(gap).build();
     }

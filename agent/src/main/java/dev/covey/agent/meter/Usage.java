@@ -5,15 +5,18 @@ import dev.covey.wire.v1.UsageMark;
 import java.io.IOException;
 import java.util.List;
 
-/** Batches of counted traffic on their way to the masters. Safe from any thread. */
+/**
+ * Holds batches of counted traffic until the session has delivered them to the masters.
+ * Thread-safe.
+ */
 public interface Usage {
 
-    /** The batches that are not committed, in the order in which masters must see them. */
+    /** Returns the uncommitted batches in the order in which they must be sent. */
     List<UsageBatch> sealed();
 
     /**
-     * A master has committed everything of a core up to a mark. A mark beyond what was ever sealed
-     * means that something was lost here: counting then starts again behind the mark.
+     * Drops the batches that a master has committed, up to a mark. A mark beyond the last sealed
+     * batch means that local data was lost; counting then restarts after the mark.
      */
     void committed(UsageMark mark) throws IOException;
 }

@@ -1,8 +1,8 @@
 /**
- * Counts traffic exactly once. A core's cumulative counters are read every second without being
- * reset; what they grew by is journalled on the disk, bundled into numbered batches that never
- * change once they were sent, and forgotten when the masters have committed them. A core that dies
- * takes at most the bytes since the last reading along, and that is told.
+ * Counts VPN users' traffic exactly once. The core's cumulative counters are read every second and
+ * never reset. Their growth is journalled on disk, sealed into immutable numbered batches, and
+ * dropped once the masters commit them. A core that crashes loses at most the bytes since the last
+ * reading, and the gap is reported.
  */
 @NullMarked
 package dev.covey.agent.meter;

@@ -5,25 +5,27 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** What a network is called on one node, by the kernel and by what runs containers. */
+/**
+ * Derives the name of a network's bridge on a node, as the kernel and the container engine use it.
+ */
 public final class Bridge {
 
-    /** The kernel takes 15 characters. */
+    /** Interface names are limited to 15 characters. */
     private static final int BYTES = 5;
 
     private Bridge() {}
 
     /**
-     * The name of a network's bridge. Several nodes may be on one machine.
+     * Returns a bridge name that is unique even if nodes share a machine.
      *
-     * @param node id
-     * @param network id
+     * @param node the node's id
+     * @param network the network's id
      */
     public static String name(String node, String network) {
         return "cvy-" + digest(node + "/" + network);
     }
 
-    /** The first digits of a text's digest. */
+    /** Returns the first digits of a text's SHA-256. */
     static String digest(String text) {
         try {
             byte[] all =

@@ -6,23 +6,22 @@ import java.net.SocketException;
 import java.util.HexFormat;
 
 /**
- * This machine's own end of a network of containers, which is a bridge.
+ * The host's bridge interface that containers of a network use as their gateway.
  *
- * @param address what the containers know it by
- * @param programs where {@code ip} is looked for
+ * @param address the gateway's IP address
+ * @param programs runs {@code ip}
  */
 public record Gateway(InetAddress address, Programs programs) {
 
     private static final HexFormat COLONS = HexFormat.ofDelimiter(":");
 
     /**
-     * Has it keep its hardware address. Unless one is set, Linux gives a bridge the lowest of
-     * whatever is plugged into it ({@code br_stp_recalculate_bridge_id}): another one each time
-     * that a container comes or goes, while the others answer to the old one for some seconds.
-     * Docker sets one, older versions of Podman do not.
+     * Pins the bridge's MAC address. Otherwise Linux uses the lowest address of its ports ({@code
+     * br_stp_recalculate_bridge_id}), which changes as containers start and stop, and the others
+     * keep sending to the old one for some seconds. Docker sets an address; older versions of
+     * Podman do not.
      *
-     * @return whether it will; there is nothing to keep where the containers' end is not on this
-     *     machine, as with a Podman without root
+     * @return true on success, or if the host has no such bridge, as with rootless Podman
      */
     public boolean hold() throws SocketException {
         NetworkInterface bridge = NetworkInterface.getByInetAddress(address);

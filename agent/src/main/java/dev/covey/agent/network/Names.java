@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What instances of a network call each other. All containers of a network on this worker have one
- * file of hosts, see hosts(5), instead of each its own: so they know who comes later, too. Safe
- * from any thread.
+ * Maintains the hosts(5) files through which instances resolve each other's names. All containers
+ * of a network on this worker share one file, so they also see instances that are added later.
+ * Thread-safe.
  */
 public final class Names {
 
@@ -33,24 +33,24 @@ public final class Names {
     private Map<String, String> known = Map.of();
 
     /**
-     * Keeps them in a directory.
+     * Keeps the files in a directory.
      *
-     * @param node id
-     * @param directory for its files; must be this agent's alone
+     * @param node the node's id
+     * @param directory must not be shared with another agent
      */
     public Names(String node, Path directory) {
         this.node = node;
         this.directory = directory;
     }
 
-    /** What an instance with this name is called. */
+    /** Converts an instance's name to a host name. */
     public static String host(String name) {
         String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
         String trimmed = plain.replaceAll("^-+|-+$", "");
         return trimmed.isEmpty() ? "instance" : trimmed;
     }
 
-    /** The file for the containers on a bridge, which is there from now on. */
+    /** Returns the hosts file of a bridge, creating it if necessary. */
     public synchronized Path file(String bridge) throws IOException {
         Path file = directory.resolve(bridge);
         if (!Files.exists(file)) {
@@ -60,7 +60,7 @@ public final class Names {
         return file;
     }
 
-    /** No container has its file any more. */
+    /** Deletes the hosts file of a bridge that no container uses. */
     public synchronized void forget(String bridge) throws IOException {
         Files.deleteIfExists(directory.resolve(bridge));
     }
@@ -85,7 +85,7 @@ public final class Names {
         return text.toString();
     }
 
-    /** In place: containers have this very file, not its path. */
+    /** Writes in place, because a bind mount follows the inode and not the path. */
     private static void write(Path file, String text) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
         try (FileChannel channel =
@@ -96,7 +96,7 @@ public final class Names {
             }
             channel.truncate(length);
         }
-        // Programs in containers seldom are root.
+        // Programs in containers often do not run as root.
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     }
 }

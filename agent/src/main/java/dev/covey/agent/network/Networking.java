@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The step machine that brings networks to where they are desired. For one thread. */
+/**
+ * Reconciles this worker's tunnels and hosts files with its assigned private networks. Not
+ * thread-safe.
+ */
 public final class Networking implements Loop.Step {
 
     private static final String PREFIX = "segment/";
@@ -22,7 +25,7 @@ public final class Networking implements Loop.Step {
     private final Names names;
     private final Report report;
 
-    /** Has tunnels carry the networks of a desired state, and instances know each other by name. */
+    /** Creates a reconciler for the networks of a desired state. */
     public Networking(Desired desired, Tunnels tunnels, Names names, Report report) {
         this.desired = desired;
         this.tunnels = tunnels;
@@ -34,7 +37,7 @@ public final class Networking implements Loop.Step {
     public Duration step(long now) {
         List<SegmentItem> segments =
                 desired.below(PREFIX).items().values().stream().map(Item::getSegment).toList();
-        // A full disk must not cut instances off, nor a missing program take their names.
+        // Tunnels and hosts files are independent: a failure of one must not block the other.
         List<String> troubles = new ArrayList<>();
         try {
             tunnels.settle(segments);

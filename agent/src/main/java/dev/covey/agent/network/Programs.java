@@ -12,19 +12,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs short programs of the machine.
+ * Runs short-lived system tools such as {@code ip}, {@code nft} and {@code wg}.
  *
- * @param path where they are looked for, as the variable has it
+ * @param path the directories to search, in the format of {@code PATH}
  */
 public record Programs(String path) {
 
     private static final int MOST_SAID = 64 << 10;
     private static final long WITHIN_SECONDS = 10;
 
-    /** Packages put some where only administrators look. */
+    /** System tools are often installed outside the PATH. */
     private static final List<String> ALSO = List.of("/usr/sbin", "/sbin");
 
-    /** Where one is, if it is there. */
+    /** Returns the path of a program, if it is installed. */
     public Optional<Path> find(String name) {
         return Stream.concat(Stream.of(path.split(":", -1)), ALSO.stream())
                 .filter(directory -> !directory.isEmpty())
@@ -33,7 +33,7 @@ public record Programs(String path) {
                 .findFirst();
     }
 
-    /** What it says, if it succeeds. */
+    /** Runs a command and returns its output; throws if it fails. */
     public String must(String input, String... command) throws TunnelException {
         try {
             Said said = run(input, command);
@@ -51,7 +51,7 @@ public record Programs(String path) {
         }
     }
 
-    /** Whether it succeeds. */
+    /** Runs a command and returns whether it succeeded. */
     public boolean may(String... command) {
         try {
             return run("", command).code() == 0;
@@ -69,7 +69,7 @@ public record Programs(String path) {
         try (OutputStream to = process.getOutputStream()) {
             to.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It did not read to the end, and says why.
+            // The program did not read all input; its output says why.
         }
         try {
             byte[] said = process.getInputStream().readNBytes(MOST_SAID);

@@ -1,16 +1,19 @@
 package dev.covey.agent.network;
 
-/** Says why networks do not reach other nodes, in a sentence for people. */
+/**
+ * Thrown when a tunnel or another network setting cannot be configured. The message is shown to
+ * users.
+ */
 public final class TunnelException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /** With a reason. */
+    /** Creates an exception with a message for users. */
     public TunnelException(String why) {
         super(why);
     }
 
-    /** With a reason and its cause. */
+    /** Creates an exception with a message for users and a cause. */
     public TunnelException(String why, Throwable cause) {
         super(why, cause);
     }

@@ -3,14 +3,15 @@ package dev.covey.agent.network;
 import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 
-/** Carries networks between this node and others. Blocks; for one thread, but for the key. */
+/**
+ * Connects this node's private networks to other nodes through tunnels. Calls block; only {@link
+ * #key} is thread-safe.
+ */
 public interface Tunnels {
 
-    /**
-     * This node's public key, base64; empty if it has nothing that makes tunnels. Safe anywhere.
-     */
+    /** Returns this node's public key in base64; empty if it cannot create tunnels. Thread-safe. */
     String key();
 
-    /** Has just these parts of networks reach what they should. May be repeated. */
+    /** Configures tunnels for exactly these network segments. Idempotent. */
     void settle(List<SegmentItem> segments) throws TunnelException;
 }

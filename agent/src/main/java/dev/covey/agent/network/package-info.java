@@ -1,4 +1,4 @@
-/** Private networks of instances, as far as they reach other workers. */
+/** Connects the private networks of instances across workers, and resolves names within them. */
 @NullMarked
 package dev.covey.agent.network;
 

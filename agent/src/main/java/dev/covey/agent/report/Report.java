@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The latest status of every item, and the node's warnings. Safe from any thread. */
+/**
+ * Collects the item statuses, warnings and alerts that the agent reports to the active master.
+ * Thread-safe.
+ */
 public final class Report {
 
     private static final int MOST_WARNINGS = 20;
@@ -25,7 +28,7 @@ public final class Report {
     private long seen;
     private Runnable listener = () -> {};
 
-    /** Calls this after each change, on the changing thread. */
+    /** Registers a listener that runs after each change, on the thread that made it. */
     public synchronized void onChange(Runnable wake) {
         listener = wake;
     }
@@ -44,7 +47,7 @@ public final class Report {
         listener.run();
     }
 
-    /** Says what the node can give to instances. */
+    /** Sets the resources that the node offers to instances. */
     public void capacity(Capacity now) {
         synchronized (this) {
             if (now.equals(capacity)) {
@@ -81,7 +84,7 @@ public final class Report {
         listener.run();
     }
 
-    /** The report as it is. */
+    /** Returns the current report. */
     public synchronized StatusReport whole() {
         StatusReport.Builder report =
                 StatusReport.newBuilder().setSeq(seq).addAllItems(items.values());
@@ -100,18 +103,18 @@ public final class Report {
         return report.build();
     }
 
-    /** The report, if it has not been seen as it is. */
+    /** Returns the current report unless a master has acknowledged it. */
     public synchronized Optional<StatusReport> unseen() {
         return seq > seen ? Optional.of(whole()) : Optional.empty();
     }
 
-    /** A new session begins: its master has seen nothing. */
+    /** Marks the report as unacknowledged, for a new session. */
     public synchronized void forget() {
         seq++;
         seen = seq - 1;
     }
 
-    /** A master has seen a report. */
+    /** Records that a master has acknowledged a report. */
     public synchronized void seen(long seenSeq) {
         seen = Math.max(seen, Math.min(seenSeq, seq));
     }

@@ -1,4 +1,4 @@
-/** What the node tells the masters about its items and itself, repeated until they have seen it. */
+/** Builds the node's status report, which the agent resends until a master acknowledges it. */
 @NullMarked
 package dev.covey.agent.report;
 

@@ -6,17 +6,20 @@ import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
 import java.util.function.Supplier;
 
-/** Is told what somebody wants of this node now. Called from the session's thread. */
+/**
+ * Receives the active master's requests to this node, such as reading an instance's log. Called on
+ * the session's thread.
+ */
 @FunctionalInterface
 public interface Errands {
 
-    /** For a node that does nothing of that kind. */
+    /** Ignores all requests. */
     Errands NONE = (errand, answer) -> {};
 
     /**
-     * The active master asks. Must not block.
+     * Handles a request. Must not block.
      *
-     * @param answer begins to answer; once
+     * @param answer opens the reply stream; call it at most once
      */
     void asked(Errand errand, Supplier<Exchange<Told, Said>> answer);
 }

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The masters this node knows: a list signed by the cluster's authority, kept on the disk, replaced
- * only by a newer one. For one thread.
+ * Keeps the addresses of the masters that an agent can dial. The list is signed by the cluster's
+ * CA, persisted, and replaced only by a newer one. Not thread-safe.
  */
 public final class MasterBook {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterBook.class);
     private static final int MOST_BYTES = 1 << 20;
 
-    /** A way to a master. */
+    /** A master and one of its addresses. */
     record Door(String master, Endpoint address) {}
 
     private final Shelf shelf;
@@ -33,15 +33,15 @@ public final class MasterBook {
     private final Optional<Door> own;
     private Masters list = Masters.getDefaultInstance();
 
-    /** Where the list outlives the agent. */
+    /** Persists a text across restarts of the agent. */
     public interface Shelf {
-        /** What was written last. */
+        /** Returns the stored text, if any. */
         Optional<String> read();
 
-        /** Replaces it; a failure is a {@link ProblemException}. */
+        /** Replaces the text; throws a {@link ProblemException} on failure. */
         void write(String text);
 
-        /** A file with mode 0600. */
+        /** Returns storage in a file with mode 0600. */
         static Shelf file(Path file) {
             return new Shelf() {
                 @Override
@@ -57,16 +57,16 @@ public final class MasterBook {
         }
     }
 
-    /** The book in a file; see {@link #MasterBook(Shelf, Certificates, Optional)}. */
+    /** Loads the list from a file; see {@link #MasterBook(Shelf, Certificates, Optional)}. */
     public MasterBook(Path file, Certificates certificates, Optional<Own> own) {
         this(Shelf.file(file), certificates, own);
     }
 
     /**
-     * The book on its shelf.
+     * Loads the list from storage.
      *
-     * @param own where this node's own master listens when it is one: dialled in place of its
-     *     public addresses, which may not be reachable from itself, and while there is no list
+     * @param own this node's local address if it is a master; dialled while there is no list, and
+     *     instead of its public addresses, which it may be unable to reach
      */
     public MasterBook(Shelf shelf, Certificates certificates, Optional<Own> own) {
         this.shelf = shelf;
@@ -75,15 +75,15 @@ public final class MasterBook {
         shelf.read().ifPresent(text -> list = MastersList.parse(text));
     }
 
-    /** This node's own master. */
+    /** The master that runs on this node. */
     public record Own(String node, Endpoint address) {}
 
-    /** The list as it is. */
+    /** Returns the current list. */
     public Masters list() {
         return list;
     }
 
-    /** Takes up a list if it is genuine and newer; says whether it names others than before. */
+    /** Accepts a list if it is validly signed and newer. Returns whether the masters changed. */
     boolean learn(Masters other) {
         if (other.getMastersCount() == 0 || other.getRevision() <= list.getRevision()) {
             return false;
@@ -105,10 +105,10 @@ public final class MasterBook {
     }
 
     /**
-     * All ways to masters, in the order in which to try them: the active one's first. An address
-     * that several masters have, such as a virtual IP, leads to whichever is there, and comes last.
+     * Returns all addresses in dialling order, the active master's first. Shared addresses, such as
+     * a virtual IP, come last because they may reach any master.
      *
-     * @param avoided a master whose doors come last, whatever the list says of it; empty for none
+     * @param avoided a master to try after the others, even if listed as active; empty for none
      */
     List<Door> doors(String avoided) {
         List<Door> doors = new ArrayList<>();

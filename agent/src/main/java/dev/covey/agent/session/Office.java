@@ -1,15 +1,16 @@
 package dev.covey.agent.session;
 
-/** Is told what the cluster wants this node to be. Called from the session's thread. */
+/** Receives the role that the cluster assigns to this node. Called on the session's thread. */
 @FunctionalInterface
 public interface Office {
 
     /**
-     * The active master has said so, having confirmed that it leads. Must not block.
+     * Handles an assignment, which the active master sends after confirming its leadership. Must
+     * not block.
      *
-     * @param master whether this node is to be a master
-     * @param member whether it may still be a member of the masters' group; a copy of the database
-     *     must not be given up before it is none
+     * @param master whether this node should be a master
+     * @param member whether it may still be in the Raft group; it must keep its database until it
+     *     is not
      */
     void told(boolean master, boolean member);
 }

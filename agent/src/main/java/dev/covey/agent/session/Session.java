@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The step machine that keeps a session with the active master: dials one master after another,
- * talks while the session lives, and begins again when it ends. Steps come from one thread;
- * messages from any.
+ * Keeps an agent connected to the active master. It dials the masters in turn, runs a session, and
+ * reconnects when the session ends. One thread steps it; messages may arrive on any.
  */
 public final class Session implements Loop.Step {
 
@@ -62,24 +61,24 @@ public final class Session implements Loop.Step {
     private boolean removed;
 
     /**
-     * How it stands, for people.
+     * The connection state, for display.
      *
-     * @param live whether a master takes this node's heartbeats
-     * @param master the one dialled last
-     * @param why the last session ended; empty while one lives
+     * @param live whether a master accepts this node's heartbeats
+     * @param master the master dialled last
+     * @param why the reason that the last session ended; empty while connected
      */
     public record Standing(boolean live, String master, String why) {}
 
-    /** Told once when the cluster has removed this node forever. Must not block. */
+    /** Notified once when the cluster permanently removes this node. Must not block. */
     @FunctionalInterface
     public interface Removal {
-        /** The node is no member any more; {@code message} says why, for people. */
+        /** Handles the removal; {@code message} explains it to the user. */
         void removed(String message);
     }
 
     private record Heard(long connection, Optional<FromMaster> message, String why) {}
 
-    /** A session on the parts it speaks for. */
+    /** Creates a connector. It dials on its first step. */
     public Session(Dialer dialer, MasterBook book, Talk.Parts parts, Removal removal) {
         this.dialer = dialer;
         this.book = book;
@@ -87,17 +86,17 @@ public final class Session implements Loop.Step {
         this.removal = removal;
     }
 
-    /** Calls this when there is something to do before the next step is due. */
+    /** Registers a listener that runs when work arrives before the next step is due. */
     public void onWork(Runnable runnable) {
         wake = runnable;
     }
 
-    /** How it stands now. Safe from any thread. */
+    /** Returns the current connection state. Thread-safe. */
     public Standing standing() {
         return standing;
     }
 
-    /** Why the cluster refuses this machine as a copy, if it does. Safe from any thread. */
+    /** Returns why the cluster rejects this machine as a copy, if it does. Thread-safe. */
     public Optional<String> duplicate() {
         return duplicate;
     }
@@ -159,7 +158,8 @@ public final class Session implements Loop.Step {
             case Verdict.Removed(String why) -> {
                 end(why, now);
                 removed = true;
-                // Nobody will ever tell it whom to keep out: it must not serve after a restart.
+                // A removed node never learns of revoked users, so it must not serve after a
+                // restart.
                 parts.desired().replace(Map.of(), SetHash.EMPTY);
                 LOG.error("this node was removed from its cluster: {}", why);
                 removal.removed(why);
@@ -221,7 +221,7 @@ public final class Session implements Loop.Step {
 
     private void post(Heard heard) {
         if (waiting.incrementAndGet() > MOST_WAITING) {
-            // A master that floods its agents is left; what it said is worth nothing then.
+            // Disconnect from a master that floods the agent, and drop the message.
             waiting.decrementAndGet();
             Line flooding = line;
             if (flooding != null) {
@@ -247,7 +247,7 @@ public final class Session implements Loop.Step {
         notBefore = now;
     }
 
-    /** Returns true if the session had lasted. */
+    /** Closes the session and returns whether it had been stable. */
     private boolean hangUp(String why, long now) {
         Line ended = line;
         if (ended != null) {
@@ -258,7 +258,7 @@ public final class Session implements Loop.Step {
         talk = null;
         connection++;
         standing = new Standing(false, standing.master(), why);
-        // One that has died as a whole does not even refuse: the others are asked first.
+        // Dialling a dead machine takes a full timeout, so try the others first.
         avoided = standing.master();
         LOG.info("no session with master {}: {}", standing.master(), why);
         return wasLive && now - liveSince > STEADY.toNanos();
@@ -268,7 +268,7 @@ public final class Session implements Loop.Step {
         return AGAIN.after(failures++, parts.ids());
     }
 
-    /** Hangs up; nothing is dialled any more. */
+    /** Closes the session and stops reconnecting. */
     public void stop(long now) {
         end("the agent is stopping", now);
         removed = true;

@@ -45,7 +45,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One session from its first message to its end. For one thread. */
+/**
+ * Handles the agent's side of one session with a master: registration, heartbeats, assignments,
+ * reports and certificate renewal. Not thread-safe.
+ */
 public final class Talk {
 
     private static final Logger LOG = LoggerFactory.getLogger(Talk.class);
@@ -58,7 +61,7 @@ public final class Talk {
     private static final int LEAST_HEARTBEAT_MILLIS = 50;
     private static final int LONGEST_HEARTBEAT_MILLIS = 10_000;
 
-    /** What a session speaks for. */
+    /** The components of the agent that a session reads and updates. */
     public record Parts(
             Self self,
             Desired desired,
@@ -77,12 +80,12 @@ public final class Talk {
     }
 
     /**
-     * Who speaks.
+     * Describes this agent to the master.
      *
      * @param version of this program
      * @param bootId random for each start of the agent
-     * @param addresses the IP addresses that the machine has now
-     * @param metrics the latest live figures
+     * @param addresses the machine's current IP addresses
+     * @param metrics the latest metrics
      */
     public record Self(
             String version,
@@ -106,7 +109,7 @@ public final class Talk {
     private long heartbeatAt;
     private long heartbeatSeq;
 
-    /** When each heartbeat was sent that is not answered yet, by the clock of permits. */
+    /** Send times of unacknowledged heartbeats, on the lease clock. */
     private final TreeMap<Long, Long> sent = new TreeMap<>();
 
     private final AtomicReference<@Nullable ProbeReport> probeReport = new AtomicReference<>();
@@ -127,7 +130,7 @@ public final class Talk {
         line.send(FromAgent.newBuilder().setRegister(register()).build());
     }
 
-    /** Whether a master has welcomed this node. */
+    /** Returns whether the master has accepted the registration. */
     boolean isLive() {
         return live;
     }
@@ -252,8 +255,7 @@ public final class Talk {
         return AT_ONCE;
     }
 
-    // What was on its way when the full set was asked for does not fit either: asking once is
-    // enough.
+    // Deltas that were already in flight will not apply either, so one request is enough.
     private void askForAll(long now) {
         if (askAt != Long.MIN_VALUE && now - askAt < REPEAT_ASK.toNanos()) {
             return;
@@ -344,7 +346,7 @@ public final class Talk {
                         .build());
     }
 
-    /** What is asked for now does not wait for its turn. */
+    /** A renewal that this update requires skips the retry interval. */
     private void trust(Trust trust) {
         renewalAt = Long.MIN_VALUE;
         try {

@@ -2,20 +2,20 @@ package dev.covey.agent.session;
 
 import java.time.Duration;
 
-/** What comes of a message or a step. */
+/** Tells the {@link Session} what to do after a session has handled a message or a step. */
 sealed interface Verdict {
-    /** The session lives; step it again after this time at the latest. */
+    /** Keep the session and step it again within this time. */
     record GoOn(Duration sleep) implements Verdict {}
 
-    /** It is over; try the next way to a master. */
+    /** Close the session and try the next address. */
     record End(String why) implements Verdict {}
 
-    /** It is over; the list of masters has changed: ask its active one. */
+    /** Close the session and dial the active master of the updated list. */
     record AskAnother(String why) implements Verdict {}
 
-    /** It is over forever. */
+    /** The node was removed from the cluster; never reconnect. */
     record Removed(String why) implements Verdict {}
 
-    /** Another machine runs as this node; the agent stays away for a long time. */
+    /** Another machine runs as this node; wait a long time before reconnecting. */
     record Duplicate(String why) implements Verdict {}
 }

@@ -1,7 +1,7 @@
 /**
- * The agent's session with the active master: one stream that is all or nothing. Registering,
- * heartbeats, assignments and reports live and die together; after any failure the agent opens a
- * new session with any master it knows, and never obeys one of a lower epoch.
+ * Maintains the agent's session with the active master. Registration, heartbeats, assignments and
+ * reports share one stream and fail together. After a failure the agent reconnects to any known
+ * master, but rejects one with a lower epoch.
  */
 @NullMarked
 package dev.covey.agent.session;

@@ -3,14 +3,14 @@ package dev.covey.agent.time;
 import dev.covey.runtime.time.Clock;
 
 /**
- * Cluster time: what a master last said, carried on by the monotonic clock. Steps of this machine's
- * wall clock do not touch it. Safe from any thread.
+ * Estimates cluster time on an agent: the time last received from a master, advanced by the
+ * monotonic clock. Jumps of the local wall clock do not affect it. Thread-safe.
  */
 public final class ClusterTime {
 
     /**
-     * Cluster time and this machine's wall clock at one moment, milliseconds since 1970, for the
-     * disk.
+     * Cluster time and local wall-clock time at one instant, in milliseconds since 1970, for
+     * persisting.
      */
     public record Mark(long clusterMillis, long wallMillis) {}
 
@@ -23,21 +23,21 @@ public final class ClusterTime {
     private boolean known;
     private int stepsBack;
 
-    /** Unknown until a master is heard or a mark is taken up. */
+    /** Creates an estimate that is unknown until {@link #heard} or {@link #resume} is called. */
     public ClusterTime(Clock clock) {
         this.clock = clock;
     }
 
     /**
-     * Goes on from a mark after a restart, without a master: by the wall clock's advance since
-     * then, which is all there is, but never back before the mark.
+     * Resumes from a saved mark after a restart, adding the wall-clock time since then. It never
+     * goes back before the mark.
      */
     public synchronized void resume(Mark mark) {
         long passed = clock.instant().toEpochMilli() - mark.wallMillis;
         set(mark.clusterMillis + Math.max(0, passed));
     }
 
-    /** A master just said what time it is; zero says nothing. */
+    /** Sets the time that a master has just sent; zero is ignored. */
     public synchronized void heard(long clusterMillis) {
         if (clusterMillis <= 0) {
             return;
@@ -54,17 +54,19 @@ public final class ClusterTime {
         known = true;
     }
 
-    /** Milliseconds since 1970; 0 while unknown, so that nothing has expired. */
+    /** Returns milliseconds since 1970; 0 while unknown, so that nothing expires. */
     public synchronized long millis() {
         return known ? millis + (clock.nanos() - atNanos) / NANOS_PER_MILLI : 0;
     }
 
-    /** Raised each time a master corrected the estimate backwards: then dates are judged again. */
+    /**
+     * Returns how often a master has moved the estimate back. Expiries must then be checked again.
+     */
     public synchronized int stepsBack() {
         return stepsBack;
     }
 
-    /** What to keep on the disk. */
+    /** Returns a mark to persist. */
     public synchronized Mark mark() {
         return new Mark(millis(), clock.instant().toEpochMilli());
     }

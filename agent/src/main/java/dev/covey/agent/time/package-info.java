@@ -1,4 +1,4 @@
-/** Cluster time as an agent knows it: the only judge of dates such as a user's expiry. */
+/** Tracks cluster time on an agent. It is the only clock used for dates such as a user's expiry. */
 @NullMarked
 package dev.covey.agent.time;
 

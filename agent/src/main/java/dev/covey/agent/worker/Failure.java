@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that did not work and is tried again, ever more slowly.
+ * A failure to configure an inbound, with the exponential backoff for retrying it.
  *
  * @param retryAt monotonic nanoseconds
  */
@@ -13,7 +13,7 @@ record Failure(String why, Duration pause, long retryAt) {
     static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    /** The failure that follows another one; null for none. */
+    /** Returns the next failure; {@code before} is null for the first. */
     static Failure after(@Nullable Failure before, String why, long now) {
         Duration pause = before == null ? FIRST_PAUSE : before.pause.multipliedBy(2);
         if (pause.compareTo(LONGEST_PAUSE) > 0) {

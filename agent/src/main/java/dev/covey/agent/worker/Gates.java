@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the driver serves, remembered, and the calls that change it. What a call did is remembered
- * only when it succeeded, so a failed one is asked for again. For one thread.
+ * Tracks the inbounds and users that the VPN driver serves, and sends it only the differences. A
+ * change is recorded only if it succeeds, so failed ones are retried. Not thread-safe.
  */
 final class Gates {
 
@@ -33,14 +33,14 @@ final class Gates {
         this.driver = driver;
     }
 
-    /** Asks the driver what it serves. */
+    /** Reloads the actual state from the driver. */
     void learn() throws DriverException {
         gates.clear();
         driver.served()
                 .forEach((id, served) -> gates.put(id, new Gate(served.shape(), served.users())));
     }
 
-    /** Closes what is not among these. */
+    /** Closes all inbounds except the given ones. */
     void keepOnly(Set<String> ids) throws DriverException {
         for (String id : List.copyOf(gates.keySet())) {
             if (!ids.contains(id)) {
@@ -56,7 +56,7 @@ final class Gates {
 
     /** Opens or replaces an inbound with all its users. */
     void open(Inbound inbound, Map<Long, String> users) throws DriverException {
-        // Who must go is cut off before the inbound is replaced: its connections would live on.
+        // Remove users first, because connections survive the replacement of an inbound.
         Gate before = gates.get(inbound.id());
         if (before != null) {
             settle(inbound.id(), users);
@@ -65,7 +65,7 @@ final class Gates {
         gates.put(inbound.id(), new Gate(inbound.shape(), users));
     }
 
-    /** Makes an open inbound admit exactly these users. */
+    /** Sets all users of an open inbound. */
     void settle(String id, Map<Long, String> users) throws DriverException {
         Gate gate = gates.get(id);
         if (gate == null) {
@@ -88,7 +88,7 @@ final class Gates {
         change(id, gate, leaving, coming);
     }
 
-    /** Makes an open inbound admit some users or not, whatever it does with others. */
+    /** Updates only the users in {@code among} on an open inbound. */
     void settle(String id, Map<Long, String> admitted, Set<Long> among) throws DriverException {
         Gate gate = gates.get(id);
         if (gate == null) {

@@ -4,9 +4,9 @@ import dev.covey.wire.v1.UserItem;
 import java.util.List;
 
 /**
- * A user as this node knows it. Prints without the credential.
+ * A VPN user that the masters have assigned to this worker. {@code toString} omits the credential.
  *
- * @param routes ids; empty for every inbound
+ * @param routes route ids; empty for every inbound
  * @param expiresAtMillis cluster time; 0 for never
  */
 record Member(long number, String credential, List<String> routes, long expiresAtMillis) {

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Who may come in where, as the masters want it, by cluster time. Pure; for one thread. */
+/**
+ * Determines which users may use which of this worker's inbounds, from its assignments and cluster
+ * time. Does no I/O; not thread-safe.
+ */
 final class Roster {
 
     private static final String INBOUND = "inbound/";
@@ -30,7 +33,7 @@ final class Roster {
         return entrances;
     }
 
-    /** Takes in a change; says which user it is about, if it is about one. */
+    /** Applies a changed assignment and returns the number of the affected user, if any. */
     OptionalLong change(String key, Optional<Item> item) {
         if (key.startsWith(INBOUND)) {
             changeInbound(key.substring(INBOUND.length()), item.map(Item::getInbound));
@@ -39,7 +42,7 @@ final class Roster {
         return key.startsWith(USER) ? changeUser(key, item) : OptionalLong.empty();
     }
 
-    /** The users whose time has come since the last call with an earlier time. */
+    /** Returns the users who have expired since the previous call. */
     Set<Long> expire(long clusterMillis) {
         Map<Long, Set<Long>> due = expiries.headMap(clusterMillis, true);
         Set<Long> gone = new HashSet<>();
@@ -48,18 +51,18 @@ final class Roster {
         return gone;
     }
 
-    /** When the next user expires, cluster time. */
+    /** Returns the cluster time of the next expiry. */
     OptionalLong nextExpiry() {
         return expiries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(expiries.firstKey());
     }
 
-    /** Judges every date again. */
+    /** Rebuilds the expiry schedule. */
     void rearm() {
         expiries.clear();
         members.values().forEach(this::arm);
     }
 
-    /** The credential with which a user may come in through an inbound now; null if it may not. */
+    /** Returns a user's credential for a route; null if the user has no access now. */
     @Nullable String credential(long number, String route, long clusterMillis) {
         Member member = members.get(number);
         if (member == null || !member.mayUse(route) || member.expired(clusterMillis)) {

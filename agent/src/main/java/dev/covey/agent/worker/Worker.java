@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The step machine that makes the driver serve what is desired. A step saves what changed, then
- * brings the driver to it, cutting off before letting in. What fails is tried again, ever more
- * slowly. For one thread.
+ * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step persists
+ * the changes, then applies them, removing users before adding any. Failures are retried with
+ * exponential backoff. Not thread-safe.
  */
 public final class Worker implements Loop.Step {
 
@@ -53,7 +53,7 @@ public final class Worker implements Loop.Step {
     private long timeSavedAt;
     private Optional<Desired.Changes> unsaved = Optional.empty();
 
-    /** A worker on a restored desired state. */
+    /** Creates a reconciler for a desired state that was loaded from {@code store}. */
     public Worker(
             Desired desired,
             DesiredStore store,
@@ -191,7 +191,7 @@ public final class Worker implements Loop.Step {
         dirtyUsers.clear();
     }
 
-    /** What cannot be served whatever the machine's state: it never reaches the core. */
+    /** Returns the invalid or unsupported inbounds with the reasons. They never reach the core. */
     private Map<String, String> refused() {
         Map<String, String> refused = new HashMap<>();
         roster.entrances()
@@ -204,7 +204,7 @@ public final class Worker implements Loop.Step {
         return refused;
     }
 
-    /** Returns why the inbound does not serve as it should; empty if it does. */
+    /** Reconciles one inbound. Returns the reason for a failure; empty on success. */
     private String serveOne(String key, Entrance entrance, long now, long clusterMillis) {
         Failure failure = failures.get(key);
         if (failure != null && now < failure.retryAt()) {

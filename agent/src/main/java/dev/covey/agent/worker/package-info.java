@@ -1,6 +1,6 @@
 /**
- * Makes the node as the masters want it: compares the desired state with what the driver serves,
- * asks the driver for the difference, and keeps dates by itself when every master is away.
+ * Applies a worker's assigned inbounds and users to its VPN driver. It enforces users' expiry even
+ * when no master is reachable.
  */
 @NullMarked
 package dev.covey.agent.worker;

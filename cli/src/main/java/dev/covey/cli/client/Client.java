@@ -20,9 +20,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Calls one master. Every write carries a request id, so that it is applied once although it is
- * sent a second time when the connection breaks; a write without an answer is never taken for one
- * that was not done. For one thread at a time.
+ * The command line's client for the REST API of one master. Every write carries a request id, so
+ * that it is applied once although it is sent a second time when the connection breaks; a write
+ * without an answer is never taken for one that was not done. For one thread at a time.
  */
 public final class Client {
 
@@ -40,7 +40,7 @@ public final class Client {
     /** The TLS connection of the last request; the JDK closes it when this client is collected. */
     private @Nullable HttpConnection idle;
 
-    /** A client of a target; nothing is sent yet. */
+    /** Creates a client without connecting. */
     public Client(Target target) {
         this(target, SELF);
     }
@@ -50,12 +50,18 @@ public final class Client {
         this.cluster = cluster;
     }
 
-    /** The same master, asked about a linked cluster; null for its own. */
+    /**
+     * Returns a client that addresses a linked cluster through the same master, or this client for
+     * null.
+     */
     public Client about(@Nullable String nameOrId) {
         return nameOrId == null ? this : new Client(target, cluster(nameOrId));
     }
 
-    /** The path of the cluster with this name or id, which the master must show. */
+    /**
+     * Returns the API path of the cluster with this name or id; fails if the master does not list
+     * it.
+     */
     public String cluster(String nameOrId) {
         for (JsonNode each : list(CLUSTERS).path("items")) {
             String id = each.path("id").asString("");
@@ -71,7 +77,9 @@ public final class Client {
                         .formatted(Cells.quoted(nameOrId)));
     }
 
-    /** What is everybody's own, such as tokens, is not asked through another cluster. */
+    /**
+     * Rewrites a path for the selected cluster. Rejects paths that are not proxied, such as tokens.
+     */
     private String at(String path) {
         boolean below = path.matches(SELF + "([/?:].*)?");
         if (cluster.equals(SELF) || (path.startsWith(CLUSTERS) && !below)) {
@@ -80,20 +88,22 @@ public final class Client {
         if (!below) {
             throw new Refusal(
                     ExitCode.USAGE,
-                    "Expected no --cluster with this command: each cluster keeps its own administrators, tokens and audit log. Use --server to connect to it directly.");
+                    "Expected no --cluster with this command: each cluster keeps its own"
+                            + " administrators, tokens and audit log. Use --server to connect to it"
+                            + " directly.");
         }
         return cluster + path.substring(SELF.length());
     }
 
-    /** Reads. */
+    /** Sends a GET request. */
     public Reply get(String path) {
         return call("GET", path, null);
     }
 
     /**
-     * Reads a list page after page; the answer is as if it had been one page.
+     * Reads a paginated list and merges the pages.
      *
-     * @param most items that are wanted; where there are more, {@code continue} says so
+     * @param most the number of items to stop at; {@code continue} is set if more remain
      */
     public ObjectNode list(String path, int most) {
         String query =
@@ -120,32 +130,32 @@ public final class Client {
         return list(path, MOST_ITEMS);
     }
 
-    /** Sends a body. */
+    /** Sends a POST request with a JSON body. */
     public Reply post(String path, Object body) {
         return call("POST", path, body);
     }
 
-    /** Replaces something. */
+    /** Sends a PUT request with a JSON body. */
     public Reply put(String path, Object body) {
         return call("PUT", path, body);
     }
 
-    /** Sends bytes. */
+    /** Sends a PUT request with a binary body. */
     public Reply upload(String path, byte[] content) {
         return call("PUT", path, content);
     }
 
-    /** Changes a part. */
+    /** Sends a PATCH request with a JSON body. */
     public Reply patch(String path, Object body) {
         return call("PATCH", path, body);
     }
 
-    /** Deletes. */
+    /** Sends a DELETE request. */
     public Reply delete(String path) {
         return call("DELETE", path, null);
     }
 
-    /** One part of a path, such as a name, safe against anything in it. */
+    /** Percent-encodes one path segment. */
     public static String part(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -196,7 +206,7 @@ public final class Client {
         }
     }
 
-    /** Another client of the same, for another thread. */
+    /** Returns a copy of this client for use by another thread. */
     public Client twin() {
         return new Client(target, cluster);
     }
@@ -206,7 +216,7 @@ public final class Client {
         return events("GET", path, null);
     }
 
-    /** Has something done that answers with a stream of events; the caller closes it. */
+    /** Sends a POST request that returns an event stream; the caller closes it. */
     public InputStream events(String path, Object body) {
         return events("POST", path, body);
     }

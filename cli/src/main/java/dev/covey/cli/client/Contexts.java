@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** What {@code covey login} remembers, readable by its owner only. */
+/** The server and token that {@code covey login} saves, in a file that only its owner can read. */
 public final class Contexts {
 
     private record Saved(String server, String token, String caFile) {}
@@ -20,7 +20,7 @@ public final class Contexts {
         this.directory = directory;
     }
 
-    /** The directory of the user who runs this program. */
+    /** Returns the store of the current user. */
     public static Contexts ofUser() {
         String config = System.getenv("XDG_CONFIG_HOME");
         Path base =
@@ -30,7 +30,7 @@ public final class Contexts {
         return new Contexts(base.resolve("covey"));
     }
 
-    /** The remembered target. */
+    /** Returns the saved target, if any. */
     public Optional<Target> current() {
         try {
             byte[] saved = Files.readAllBytes(directory.resolve("context.json"));
@@ -40,7 +40,7 @@ public final class Contexts {
         }
     }
 
-    /** Remembers a target and, beside it, the authorities to trust. */
+    /** Saves a target and the CA certificates to trust for it. */
     public void save(String server, String token, String authorities) throws IOException {
         var owner =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -54,7 +54,7 @@ public final class Contexts {
         write(directory.resolve("context.json"), Json.bytes(saved));
     }
 
-    /** Forgets the target. */
+    /** Deletes the saved target. */
     public void clear() throws IOException {
         Files.deleteIfExists(directory.resolve("context.json"));
     }

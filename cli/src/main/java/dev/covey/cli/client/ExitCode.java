@@ -2,7 +2,7 @@ package dev.covey.cli.client;
 
 import dev.covey.model.Problem;
 
-/** What the exit codes of the program mean. */
+/** The exit codes of the command line. */
 public enum ExitCode {
     DONE(0),
     FAILED(1),
@@ -19,12 +19,12 @@ public enum ExitCode {
         this.number = number;
     }
 
-    /** The number that the process ends with. */
+    /** Returns the process exit status. */
     public int number() {
         return number;
     }
 
-    /** The exit code of a refusal on this machine. */
+    /** Returns the exit code for a local error. */
     public static ExitCode of(Problem problem) {
         return switch (problem) {
             case Problem.Invalid _, Problem.Malformed _ -> USAGE;
@@ -38,7 +38,7 @@ public enum ExitCode {
         };
     }
 
-    /** The exit code of a refusal that a master answered, by its HTTP status. */
+    /** Returns the exit code for an HTTP error status. */
     public static ExitCode ofStatus(int status) {
         return switch (status) {
             case 400, 413, 415 -> USAGE;

@@ -4,7 +4,7 @@ import java.io.Serial;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** The command ends here, with a sentence for the person and an exit code for the script. */
+/** Ends a command with an error message and an exit code. */
 public final class Refusal extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
@@ -12,29 +12,29 @@ public final class Refusal extends RuntimeException {
     private final ExitCode exit;
     private final transient Optional<JsonNode> problem;
 
-    /** A refusal by the command line itself. */
+    /** Creates an error that the CLI itself detected. */
     public Refusal(ExitCode exit, String message) {
         this(exit, message, Optional.empty());
     }
 
-    /** A refusal by a master, with the problem as it answered it. */
+    /** Creates an error from a master's problem response. */
     public Refusal(ExitCode exit, String message, Optional<JsonNode> problem) {
         super(message, null, false, false);
         this.exit = exit;
         this.problem = problem;
     }
 
-    /** What the process ends with. */
+    /** Returns the exit code. */
     public ExitCode exit() {
         return exit;
     }
 
-    /** The stable word of a master's problem; empty for one of our own. */
+    /** Returns the API error code; empty for a local error. */
     public String code() {
         return problem.map(p -> p.path("code").asString("")).orElse("");
     }
 
-    /** What a master answered. */
+    /** Returns the master's problem document, if any. */
     public Optional<JsonNode> problem() {
         return problem;
     }

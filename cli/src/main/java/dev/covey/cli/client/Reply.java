@@ -5,7 +5,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a master answered.
+ * A response from a master's API.
  *
  * @param staleSeconds how old the answer may be, when there is no quorum
  */

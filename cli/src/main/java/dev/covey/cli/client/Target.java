@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where a master is and how it is spoken to.
+ * The master that a command talks to, with its credentials and CA.
  *
  * @param server base URL, such as {@code https://10.0.0.1:8443}
  * @param token bearer token; empty for none
@@ -25,7 +25,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
     private static final Pattern SERVER =
             Pattern.compile("https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?/?");
 
-    /** Refuses a token that cannot be one, without showing it. */
+    /** Rejects a malformed token without echoing it. */
     public Target {
         if (!token.matches("[!-~]{0,500}")) {
             throw new Refusal(
@@ -54,7 +54,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
         return url.group(2) == null ? 443 : Integer.parseInt(url.group(2).substring(1));
     }
 
-    /** What the options and the environment say; absent parts are null. */
+    /** Values from options and environment variables; null where not set. */
     public record Asked(@Nullable String server, @Nullable String token, Path dataDirectory) {}
 
     /**
@@ -77,7 +77,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
                 : new Target(found.server, asked.token(), found.caFile, found.socket);
     }
 
-    /** A base URL as a person gives it, without what may be left out. */
+    /** Normalizes a user-supplied address to a base URL without a trailing slash. */
     public static String base(String server) {
         String url = parse(server).group();
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
@@ -107,7 +107,7 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
     }
 
     /**
-     * Field by field: a reader for a record would cost every command some hundredths of a second.
+     * Reads field by field, because record binding would add tens of milliseconds to every command.
      */
     static Target read(JsonNode saved) {
         String ca = saved.path("caFile").asString("");
@@ -121,7 +121,9 @@ public record Target(String server, String token, Optional<Path> caFile, Optiona
         if (Files.exists(dataDirectory.resolve("node.json"))) {
             return new Refusal(
                     ExitCode.UNAVAILABLE,
-                    "Expected a master to talk to, but this node is not a master or is not running. Run the command on a master, or use 'covey login'. 'covey status' and 'covey doctor' work here.");
+                    "Expected a master to talk to, but this node is not a master or is not running."
+                        + " Run the command on a master, or use 'covey login'. 'covey status' and"
+                        + " 'covey doctor' work here.");
         }
         return new Refusal(
                 ExitCode.UNAVAILABLE,

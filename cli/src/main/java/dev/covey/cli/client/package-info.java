@@ -1,4 +1,4 @@
-/** How the command line reaches a master: where it is, whom to trust, what it answered. */
+/** The command line's REST client: finding a master, TLS, requests and responses. */
 @NullMarked
 package dev.covey.cli.client;
 

@@ -10,12 +10,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Who may manage the cluster. */
+/** The {@code covey admin}, {@code token} and {@code audit} commands. */
 public final class AccountCommands {
 
     private AccountCommands() {}
 
-    /** Administrators. */
+    /** The {@code covey admin} commands. */
     @Command(name = "admin", description = "Manages administrator accounts.")
     public static final class Admins {
 
@@ -83,7 +83,7 @@ public final class AccountCommands {
         }
     }
 
-    /** API tokens. */
+    /** The {@code covey token} commands. */
     @Command(name = "token", description = "Manages API tokens.")
     public static final class Tokens {
 
@@ -91,7 +91,7 @@ public final class AccountCommands {
 
         private final InstantSource clock;
 
-        /** Reads relative dates against a clock. */
+        /** Creates the commands with the clock that resolves relative dates. */
         public Tokens(InstantSource clock) {
             this.clock = clock;
         }
@@ -147,7 +147,7 @@ public final class AccountCommands {
         }
     }
 
-    /** The audit list. */
+    /** The {@code covey audit} command. */
     @Command(name = "audit", description = "Shows the audit log.")
     public static final class Audit implements Runnable {
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where the cluster is reached whichever master is active. */
+/** The {@code covey address} commands, which manage the cluster's stable address. */
 @Command(name = "address", description = "Manages the cluster's stable address.")
 public final class AddressCommands {
 
@@ -59,7 +59,7 @@ public final class AddressCommands {
         return Api.of("address") + "/" + kind;
     }
 
-    /** What is to lead to the masters. */
+    /** The options of {@code covey address set}. */
     static final class Wish {
 
         @Option(
@@ -113,7 +113,7 @@ public final class AddressCommands {
                 description = "Address of a load balancer in front of the masters.")
         @Nullable String balancer;
 
-        /** What to send, by its place. */
+        /** Returns the request bodies by address kind. */
         Map<String, ObjectNode> bodies() {
             Map<String, ObjectNode> bodies = new LinkedHashMap<>();
             if (virtualIp != null) {
@@ -161,7 +161,7 @@ public final class AddressCommands {
         connection.output().gone("address", "Address removed.");
     }
 
-    /** What leads to the masters no longer. */
+    /** The options of {@code covey address delete}. */
     static final class Unwanted {
 
         @Option(names = "--virtual-ip", description = "Release the virtual IP.")

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Paths and bodies of the API as the commands use them. */
+/** Builds API paths and request bodies for commands, and parses sizes and durations. */
 final class Api {
 
     private static final String CLUSTER = "/v1/clusters/self";
@@ -44,7 +44,7 @@ final class Api {
         return of(collection) + "/" + Client.part(name);
     }
 
-    /** A parameter of a query, or nothing if it is absent. */
+    /** Returns a query string with one parameter; empty if the value is null. */
     static String query(String name, @Nullable String value) {
         return value == null ? "" : "?" + name + "=" + Client.part(value);
     }
@@ -54,7 +54,7 @@ final class Api {
         return CLUSTER;
     }
 
-    /** A body of pairs of names and values; absent values are left out. */
+    /** Builds a JSON body from name-value pairs, omitting null values. */
     static ObjectNode body(@Nullable Object... pairs) {
         ObjectNode body = Json.object();
         for (int i = 0; i < pairs.length; i += 2) {
@@ -85,7 +85,7 @@ final class Api {
         throw usage("a size up to 1000 PB such as 50GB, 1.5TB, 500MiB or 0", text);
     }
 
-    /** A number in thousandths, 0 to 1000. */
+    /** Converts a number from 0 to 1000 to thousandths. */
     static int milli(String option, BigDecimal number) {
         BigDecimal milli = number.movePointRight(3).setScale(0, RoundingMode.HALF_UP);
         if (milli.signum() < 0 || milli.compareTo(BigDecimal.valueOf(1_000_000)) > 0) {
@@ -120,7 +120,7 @@ final class Api {
                 return at;
             }
         } catch (DateTimeException e) {
-            // said below, as for a date that is too far away
+            // reported below, like a date that is out of range
         }
         throw usage("a date such as 2031-01-31, 2031-01-31T12:00:00Z or 30d", text);
     }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs a command in an instance as if it ran here: with this terminal, or in a pipe. */
+/**
+ * Runs a command in an instance for {@code covey instance exec}, attached to the local terminal or
+ * pipes.
+ */
 final class Attached {
 
     private static final int MOST_AT_ONCE = 64 << 10;
@@ -20,16 +23,16 @@ final class Attached {
     private final String path;
 
     /**
-     * Runs in one instance.
+     * Creates a session for one instance.
      *
-     * @param path of its commands
+     * @param path the API path of the instance's commands
      */
     Attached(Client client, String path) {
         this.client = client;
         this.path = path;
     }
 
-    /** Runs it to its end; returns its exit code. */
+    /** Runs the command and returns its exit code. */
     int run(List<String> command) {
         ObjectNode body = Api.body("command", command);
         if (Terminal.find().isEmpty()) {
@@ -51,9 +54,9 @@ final class Attached {
     }
 
     /**
-     * Runs it.
+     * Runs the command and streams its input and output.
      *
-     * @param besides what is done while it runs, with the path that leads to it
+     * @param besides a background task that receives the API path of the running command
      */
     private int speak(ObjectNode body, Consumer<String> besides) {
         return new Speech(System.out, System.err)
@@ -61,13 +64,13 @@ final class Attached {
                         client.events(path, body),
                         id -> {
                             String to = path + "/" + Client.part(id);
-                            // It ends with this process, whatever it waits for.
+                            // Virtual threads do not keep the process alive while they block.
                             Thread _ = Thread.startVirtualThread(() -> type(to));
                             Thread _ = Thread.startVirtualThread(() -> besides.accept(to));
                         });
     }
 
-    /** Tells of each new size of the window. */
+    /** Forwards terminal size changes. */
     private void follow(RawTerminal terminal, String to) {
         Client own = client.twin();
         try {
@@ -77,7 +80,7 @@ final class Attached {
         }
     }
 
-    /** Sends what is typed until there is no more. */
+    /** Forwards standard input until EOF. */
     private void type(String to) {
         Client own = client.twin();
         byte[] buffer = new byte[MOST_AT_ONCE];
@@ -88,7 +91,7 @@ final class Attached {
             }
             own.post(to, Json.object().put("end", true));
         } catch (IOException | Refusal e) {
-            // The command has ended, or its stream says what is wrong.
+            // The command has exited, or its output stream reports the error.
         }
     }
 }

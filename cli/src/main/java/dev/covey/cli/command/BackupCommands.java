@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Backups of the whole cluster. */
+/** The {@code covey backup} commands. */
 @Command(name = "backup", description = "Creates and restores encrypted cluster backups.")
 public final class BackupCommands {
 
@@ -24,7 +24,7 @@ public final class BackupCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public BackupCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -44,7 +44,8 @@ public final class BackupCommands {
                             names = "--to",
                             paramLabel = "PLACE",
                             description =
-                                    "Destination: a directory on the active master, or s3://BUCKET/PREFIX.")
+                                    "Destination: a directory on the active master, or"
+                                            + " s3://BUCKET/PREFIX.")
                     @Nullable String to,
             @Option(
                             names = "--every",

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach a bucket. The variables are those of AWS's own tools. */
+/** Command-line options for an S3 bucket. The variables are those of AWS's own tools. */
 public final class BucketOptions {
 
     @Option(
@@ -30,7 +30,7 @@ public final class BucketOptions {
             description = "File that contains the secret key. Defaults to $AWS_SECRET_ACCESS_KEY.")
     @Nullable Path secretKey;
 
-    /** True if the caller speaks of a bucket, and not only the environment. */
+    /** Returns whether a bucket option was passed explicitly, not just through the environment. */
     boolean asked() {
         return endpoint != null || region != null || secretKey != null;
     }

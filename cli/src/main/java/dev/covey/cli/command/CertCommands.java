@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Certificates of nodes, consoles and the authority. */
+/** The {@code covey cert} commands. */
 @Command(name = "cert", description = "Manages certificates and the cluster CA.")
 public final class CertCommands {
 
@@ -23,7 +23,7 @@ public final class CertCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public CertCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -46,7 +46,7 @@ public final class CertCommands {
                         "No node has reported a certificate yet.");
     }
 
-    /** An authority is nobody's: it is called by what tells it from others. */
+    /** Returns the certificate's name, or a short fingerprint for a CA, which has none. */
     private static String name(JsonNode item) {
         String name = Cells.text(item.path("name"));
         return name.isEmpty() ? Cells.text(item.path("fingerprint")).substring(0, BRIEF) : name;
@@ -84,7 +84,7 @@ public final class CertCommands {
                         "The certificate is ordered. Follow the progress with 'covey operations'.");
     }
 
-    /** Where the certificate comes from. */
+    /** The options of {@code covey cert acme}. */
     static final class Acme {
 
         @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
@@ -114,7 +114,8 @@ public final class CertCommands {
             @Mixin Follow follow,
             @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node's name or id.")
                     @Nullable String node,
-            @Option(names = "--all", description = "Rotate the certificates of all nodes.") boolean all,
+            @Option(names = "--all", description = "Rotate the certificates of all nodes.")
+                    boolean all,
             @Option(
                             names = "--ca",
                             description =

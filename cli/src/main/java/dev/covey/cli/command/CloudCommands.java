@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** OpenStack clouds in which elastic clusters can run. */
+/** The {@code covey cloud} commands. */
 @Command(name = "cloud", description = "Manages OpenStack clouds for elastic clusters.")
 public final class CloudCommands {
 

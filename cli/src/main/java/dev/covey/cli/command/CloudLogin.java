@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How to log in to an OpenStack cloud: options, or the variables that its own tools go by. */
+/** OpenStack credentials from command-line options or {@code OS_*} variables. */
 final class CloudLogin {
 
     @Option(
@@ -51,7 +51,8 @@ final class CloudLogin {
             names = "--secret-file",
             paramLabel = "FILE",
             description =
-                    "File with the password or credential secret, or - for standard input. Alternatively, set OS_PASSWORD or OS_APPLICATION_CREDENTIAL_SECRET.")
+                    "File with the password or credential secret, or - for standard input."
+                        + " Alternatively, set OS_PASSWORD or OS_APPLICATION_CREDENTIAL_SECRET.")
     @Nullable Path secret;
 
     @Option(
@@ -60,7 +61,7 @@ final class CloudLogin {
             description = "CA certificates for the cloud's API. Defaults to $OS_CACERT.")
     @Nullable Path authorities;
 
-    /** The fields of the API, and some more. */
+    /** Builds a request body from these options and extra name-value pairs. */
     ObjectNode body(@Nullable Object... more) {
         Optional<String> credential = given(null, "OS_APPLICATION_CREDENTIAL_ID");
         boolean byCredential = user == null && credential.isPresent();
@@ -86,7 +87,7 @@ final class CloudLogin {
         Optional.ofNullable(authorities)
                 .or(() -> given(null, "OS_CACERT").map(Path::of))
                 .ifPresent(file -> body.put("caCertificate", TextFile.read(file)));
-        // A credential is for one project, and says itself for which.
+        // An application credential is already scoped to a project.
         Optional<String> in = byCredential ? Optional.empty() : given(project, "OS_PROJECT_NAME");
         in.ifPresent(
                 name ->

@@ -18,13 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Clusters that this one shows. */
+/** The {@code covey cluster} commands, for this cluster and for linked and elastic ones. */
 @Command(name = "cluster", description = "Manages this cluster, linked and elastic clusters.")
 public final class ClusterCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public ClusterCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -324,7 +324,8 @@ public final class ClusterCommands {
                             names = "--election-timeout",
                             paramLabel = "TIME",
                             description =
-                                    "How long the active master can be unresponsive before another takes over, up to 30s. Defaults to 2s.")
+                                    "How long the active master can be unresponsive before another"
+                                            + " takes over, up to 30s. Defaults to 2s.")
                     @Nullable String electionTimeout) {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where another cluster is, how it is known, and what opens it. */
+/** The options of {@code covey cluster link}: address, CA digest and token. */
 final class ClusterContact {
 
     private static final String VARIABLE = "COVEY_LINK_TOKEN";
@@ -33,7 +33,8 @@ final class ClusterContact {
             names = "--token-file",
             paramLabel = "FILE",
             description =
-                    "File with an API token of the other cluster on its first line, or - for standard input. Alternatively, set "
+                    "File with an API token of the other cluster on its first line, or - for"
+                            + " standard input. Alternatively, set "
                             + VARIABLE
                             + ".")
     @Nullable Path token;
@@ -54,7 +55,8 @@ final class ClusterContact {
                                                 "Expected a token of the other cluster in"
                                                         + " --token-file or "
                                                         + VARIABLE
-                                                        + ". Create one there with 'covey token create'."));
+                                                        + ". Create one there with 'covey token"
+                                                        + " create'."));
         ObjectNode body = Api.body("name", name);
         ObjectNode link = body.putObject("link");
         link.put("address", addresses.getFirst());

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What a shell needs to complete commands: a few lines that ask the program itself. */
+/** The {@code covey completion} command; its scripts call back into Covey for candidates. */
 @Command(name = "completion", description = "Prints a shell completion script.")
 public final class CompletionCommand implements Runnable {
 
@@ -22,7 +22,10 @@ public final class CompletionCommand implements Runnable {
 
     @Spec @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "Shell: bash (default), zsh or fish.")
+    @Parameters(
+            paramLabel = "SHELL",
+            arity = "0..1",
+            description = "Shell: bash (default), zsh or fish.")
     String shell = "bash";
 
     @Override

@@ -5,7 +5,9 @@ import dev.covey.cli.client.Refusal;
 import java.io.Console;
 import picocli.CommandLine.Option;
 
-/** Asks before something is destroyed; without a terminal {@code --yes} must be given. */
+/**
+ * Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}.
+ */
 final class Confirm {
 
     @Option(
@@ -13,7 +15,7 @@ final class Confirm {
             description = "Skip the confirmation.")
     boolean yes;
 
-    /** Returns if it is confirmed. */
+    /** Asks for confirmation and throws unless the user agrees. */
     void ask(String what) {
         if (yes) {
             return;

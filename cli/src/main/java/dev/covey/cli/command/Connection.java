@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that every command has: whom to ask, and how to print. */
+/** The options that every command has: the target master and the output format. */
 public final class Connection {
 
     /** The data directory of an installed node. */
@@ -68,7 +68,9 @@ public final class Connection {
         return client;
     }
 
-    /** The node on this machine, unless options or a login choose whom to ask. */
+    /**
+     * Returns the local node as the status source, unless options or a saved login select a server.
+     */
     Optional<StatusReport.Source> statusSource() {
         boolean local =
                 server == null
@@ -82,7 +84,7 @@ public final class Connection {
                 : Optional.empty();
     }
 
-    /** Where answers go. */
+    /** Returns the printer for the selected format. */
     public Output output() {
         var line = java.util.Objects.requireNonNull(spec).commandLine();
         return new Output(format, line.getOut(), line.getErr());

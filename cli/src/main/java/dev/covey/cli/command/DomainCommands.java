@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names under which elastic clusters are reached by TLS. */
+/** The {@code covey cluster domain} commands. */
 @Command(name = "domain", description = "Manages the TLS domains of an elastic cluster.")
 public final class DomainCommands {
 
@@ -61,7 +61,10 @@ public final class DomainCommands {
                             paramLabel = "FILE",
                             description = "Certificate chain in PEM format.")
                     @Nullable Path certificate,
-            @Option(names = "--key", paramLabel = "FILE", description = "File with the certificate's private key.")
+            @Option(
+                            names = "--key",
+                            paramLabel = "FILE",
+                            description = "File with the certificate's private key.")
                     @Nullable Path key,
             @Option(names = "--agree", description = "Accept the ACME server's terms of service.")
                     boolean agree,

@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an elastic cluster is made of; what is not given stays, or has its default. */
+/** The options for creating or updating an elastic cluster; omitted ones are not sent. */
 final class ElasticOptions {
 
     @Option(
@@ -194,7 +194,7 @@ final class ElasticOptions {
                             + " 10.")
     @Nullable Integer readySeconds;
 
-    /** The fields of the API, and some more. */
+    /** Builds a request body from these options and extra name-value pairs. */
     ObjectNode body(@Nullable Object... more) {
         List<String> periods = withoutBlanks(schedules);
         List<String> proxies = withoutBlanks(trustedProxies);
@@ -235,7 +235,7 @@ final class ElasticOptions {
         return values == null ? null : values.stream().filter(s -> !s.isBlank()).toList();
     }
 
-    /** How instances are replaced; nothing if nothing was said. */
+    /** Returns the rollout settings; empty if none was given. */
     ObjectNode rollout(@Nullable String mode, @Nullable Integer canary) {
         return Api.body(
                 "mode", mode,

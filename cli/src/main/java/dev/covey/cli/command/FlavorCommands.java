@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Flavors: how much of a machine an instance gets. */
+/** The {@code covey flavor} commands. */
 @Command(name = "flavor", description = "Manages flavors (instance sizes).")
 public final class FlavorCommands {
 

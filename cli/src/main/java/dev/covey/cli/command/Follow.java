@@ -11,7 +11,7 @@ import java.util.Set;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** Shows the stages of an operation and what it says in each, until it has ended. */
+/** Prints an operation's stages and log until it finishes. */
 final class Follow {
 
     @Mixin Patience patience = new Patience();
@@ -19,7 +19,7 @@ final class Follow {
     private final Set<String> begun = new HashSet<>();
     private List<String> logged = List.of();
 
-    /** Follows to the end unless told not to; a failed operation is a refusal. */
+    /** Follows an operation unless {@code --no-wait} is set; throws if it does not succeed. */
     void until(Connection connection, JsonNode operation, InstantSource clock) {
         Output output = connection.output();
         String id = operation.path("id").asString();
@@ -55,7 +55,7 @@ final class Follow {
     private boolean ended(Output output, JsonNode operation) {
         JsonNode status = operation.path("status");
         if (status.path("attempt").asInt(0) < operation.path("attempt").asInt(0)) {
-            return false; // how it went the last time
+            return false; // status of the previous attempt
         }
         for (JsonNode stage : status.path("stages")) {
             String name = Cells.text(stage.path("name"));
@@ -70,7 +70,7 @@ final class Follow {
         };
     }
 
-    /** The reason of a failure is its last line, and is said at the end. */
+    /** Prints new log lines, except the result, which is printed at the end. */
     private void log(Output output, JsonNode status) {
         String result = Cells.text(status.path("result"));
         List<String> log = lines(status);
@@ -82,7 +82,9 @@ final class Follow {
         logged = log;
     }
 
-    /** How many lines are known: masters keep the last ones only, so what is new is at the end. */
+    /**
+     * Returns how many leading lines were already printed. Masters keep only the tail of the log.
+     */
     private int known(List<String> log) {
         int many = Math.min(logged.size(), log.size());
         while (!logged.subList(logged.size() - many, logged.size()).equals(log.subList(0, many))) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What instances are given beside their image. */
+/** The launch options that instances and elastic clusters share, such as network and keypair. */
 final class GivenOptions {
 
     @Option(
@@ -49,7 +49,7 @@ final class GivenOptions {
                 : capabilities.stream().filter(name -> !name.isBlank()).toList();
     }
 
-    /** The fields of the API. */
+    /** Returns these options as API fields. */
     ObjectNode body() {
         return Api.body(
                 "backendNetwork",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Images: what instances are made from. */
+/** The {@code covey image} commands. */
 @Command(name = "image", description = "Manages instance images.")
 public final class ImageCommands {
 
@@ -22,7 +22,7 @@ public final class ImageCommands {
 
     private final InstantSource clock;
 
-    /** Waits by this clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public ImageCommands(InstantSource clock) {
         this.clock = clock;
     }

@@ -16,10 +16,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** A tar file that is to become an image. */
+/** A local tar file to upload as an image. */
 record ImageFile(Path path) {
 
-    /** What masters take at once, in bytes. */
+    /** The upload chunk size, in bytes. */
     private static final int PART = 256 << 10;
 
     private static final int BLOCK = 512;
@@ -27,7 +27,7 @@ record ImageFile(Path path) {
     private static final int SIZE_DIGITS = 12;
     private static final int NAME_LENGTH = 100;
 
-    /** What stands at the top of an archive of images, and of no root file system. */
+    /** Top-level entries that distinguish an image archive from a root file system. */
     private static final Set<String> OF_ARCHIVES = Set.of("manifest.json", "oci-layout");
 
     /** The length, in bytes. */
@@ -39,7 +39,7 @@ record ImageFile(Path path) {
         }
     }
 
-    /** SHA-256 of all of it, hexadecimal. */
+    /** Returns the file's SHA-256 in hexadecimal. */
     String digest() {
         try (InputStream in = Files.newInputStream(path)) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -55,7 +55,7 @@ record ImageFile(Path path) {
         }
     }
 
-    /** {@code archive} or {@code root}, by the names in it (POSIX.1-1988, ustar). */
+    /** Returns {@code archive} or {@code root}, based on the entry names (POSIX.1-1988, ustar). */
     String layout() {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             byte[] header = new byte[BLOCK];
@@ -93,7 +93,7 @@ record ImageFile(Path path) {
         return new String(header, from, end - from, StandardCharsets.ISO_8859_1);
     }
 
-    /** Sends what the cluster does not have of it yet. */
+    /** Uploads the file, resuming after the bytes that the cluster already has. */
     void send(Client client, String to) {
         long all = bytes();
         long arrived = client.upload(to, new byte[0]).json().path("arrived").asLong(0);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Inbounds: entry points into the VPN. */
+/** The {@code covey inbound} commands. */
 @Command(name = "inbound", description = "Manages inbounds (VPN entry points on workers).")
 public final class InboundCommands {
 

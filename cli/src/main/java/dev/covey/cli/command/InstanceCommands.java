@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Instances: running copies of images on workers. */
+/** The {@code covey instance} commands. */
 @Command(name = "instance", description = "Manages instances (containers on workers).")
 public final class InstanceCommands {
 
@@ -28,7 +28,7 @@ public final class InstanceCommands {
 
     private final InstantSource clock;
 
-    /** Waits by this clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public InstanceCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -66,7 +66,7 @@ public final class InstanceCommands {
         connection.output().show(connection.client().get(Api.of(ALL, name)).json());
     }
 
-    /** Where an instance may be placed, also when that worker is lost. */
+    /** The options that control an instance's placement and failover. */
     static final class Wishes {
         @Option(names = "--node", paramLabel = "NODE", description = "Run only on this worker.")
         @Nullable String node;
@@ -211,7 +211,10 @@ public final class InstanceCommands {
                 connection.client().patch(Api.of(ALL, name), Api.body("labels", labels)).json();
         connection
                 .output()
-                .done(changed, "Instance '%s' %s.".formatted(name, off ? "is no longer protected" : "stays"));
+                .done(
+                        changed,
+                        "Instance '%s' %s."
+                                .formatted(name, off ? "is no longer protected" : "stays"));
     }
 
     @Command(name = "restart", description = "Restarts an instance.")
@@ -285,7 +288,7 @@ public final class InstanceCommands {
         end(connection, patience, changed, running ? "Running" : "Stopped");
     }
 
-    /** Says how it is once it is as it should be, or cannot be. */
+    /** Waits until the instance reaches the desired state or fails, then prints the result. */
     private void end(Connection connection, Patience patience, JsonNode instance, String wanted) {
         String id = Cells.text(instance.path("id"));
         String name = Cells.text(instance.path("name"));
@@ -324,7 +327,10 @@ public final class InstanceCommands {
                                 : "The request for instance '%s' is accepted.".formatted(name));
     }
 
-    /** What no worker can take will not come of itself. */
+    /**
+     * Returns whether to stop waiting: the instance is in the desired state, failed or
+     * unschedulable.
+     */
     private static boolean isOver(JsonNode instance, String wanted) {
         String state = instance.at(STATE).asString("");
         boolean nowhere =

@@ -7,19 +7,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** Join strings. */
+/** Creates, lists and revokes join strings for {@code covey join-info}. */
 final class JoinCommands {
 
     static final String ALL = "join-strings";
 
     private JoinCommands() {}
 
-    /** What kind of join string is wanted. */
+    /** The options of {@code covey join-info}. */
     static final class Wish {
         @Option(
                 names = "--role",
                 paramLabel = "ROLE",
-                description = "Role of the new node: worker (default), master, master,worker, witness or observer.")
+                description =
+                        "Role of the new node: worker (default), master, master,worker, witness or"
+                                + " observer.")
         String role = "worker";
 
         @Option(
@@ -86,7 +88,9 @@ final class JoinCommands {
         }
         connection.output().note("On the new server, as root:\n");
         connection.output().note("  " + Cells.text(made.path("command")) + "\n");
-        connection.output().note("If Covey is already installed, run 'covey join' with this join string:");
+        connection
+                .output()
+                .note("If Covey is already installed, run 'covey join' with this join string:");
         connection.output().value(Cells.text(made.path("joinString")));
     }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Keypairs: whose keys can log in to instances. */
+/** The {@code covey keypair} commands. */
 @Command(name = "keypair", description = "Manages SSH keys for instances.")
 public final class KeypairCommands {
 

@@ -3,7 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.model.Check;
 import picocli.CommandLine.Option;
 
-/** How much of a list that only grows is wanted. */
+/** The option that limits a log, such as the events, to its newest entries. */
 final class Last {
 
     private static final int MOST = 1_000_000;

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where nodes are reached, and how the links do that other nodes watch. */
+/** Prints the nodes' links and their health for {@code covey links}. */
 final class LinkCommands {
 
     private static final Table TABLE =
@@ -60,7 +60,7 @@ final class LinkCommands {
         return names;
     }
 
-    /** What each node that watches the link says of it. */
+    /** Returns each monitoring node's observation of the link. */
     private static ArrayNode seen(
             JsonNode node, JsonNode link, JsonNode figures, Map<String, String> names) {
         ArrayNode seen = Json.object().putArray("seenBy");
@@ -84,7 +84,7 @@ final class LinkCommands {
         return one;
     }
 
-    /** Of how many nodes that watch the link something is true. */
+    /** Formats how many of the monitoring nodes report a field as true. */
     private static String of(JsonNode link, String field) {
         JsonNode seen = link.path("seenBy");
         long yes = seen.valueStream().filter(one -> one.path(field).asBoolean()).count();

@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * One option for each link that a node may have: {@code --link0} to {@code --link7}. Of a method's
- * parameters it must be the last: picocli counts only what annotations declare.
+ * The options {@code --link0} to {@code --link7}, which set a node's addresses. Must be a command
+ * method's last parameter, because picocli counts only annotated options.
  */
 @Command
 public final class LinkOptions {
@@ -51,7 +51,7 @@ public final class LinkOptions {
         };
     }
 
-    /** The links that were given, by number; what is no address is refused. */
+    /** Returns the given links in order; rejects invalid addresses. */
     public List<Link> links() {
         List<Link> all = new ArrayList<>();
         texts.forEach((number, text) -> all.add(Link.parse(number, text)));

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** What leads connections to the instances of elastic clusters. */
+/** The {@code covey loadbalancer} commands. */
 @Command(name = "loadbalancer", description = "Shows the load balancers of elastic clusters.")
 public final class LoadBalancerCommands {
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers where a cluster is. */
+/** Implements {@code covey login} and {@code covey logout}. */
 final class LoginCommands {
 
     private LoginCommands() {}
@@ -30,9 +30,7 @@ final class LoginCommands {
             Contexts.ofUser().save(server, connection.token, ca);
             connection
                     .output()
-                    .done(
-                            Json.object().put("server", server),
-                            "Logged in to " + server + ".");
+                    .done(Json.object().put("server", server), "Logged in to " + server + ".");
         } catch (IOException e) {
             throw new Refusal(
                     ExitCode.FAILED, "Expected to save the login, but: " + e.getMessage());

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How the cluster mails codes and alarms. */
+/** The {@code covey mail} commands. */
 @Command(name = "mail", description = "Configures email for alarms and confirmation codes.")
 public final class MailCommands {
 
@@ -59,7 +59,7 @@ public final class MailCommands {
                         "Mail is set up. Try it with 'covey mail test'.");
     }
 
-    /** The way to the server. */
+    /** The options for the SMTP connection. */
     static final class Way {
 
         @Parameters(paramLabel = "SERVER", description = "The mail server's name or address.")
@@ -76,7 +76,8 @@ public final class MailCommands {
                 paramLabel = "WORD",
                 defaultValue = "starttls",
                 description =
-                        "Encryption: starttls (default), tls or none. Use none only for a mail server on the masters themselves.")
+                        "Encryption: starttls (default), tls or none. Use none only for a mail"
+                                + " server on the masters themselves.")
         String security = "starttls";
 
         @Option(names = "--user", paramLabel = "NAME", description = "SMTP user name.")

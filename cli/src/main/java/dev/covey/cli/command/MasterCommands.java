@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Masters: who manages the cluster. */
+/** The {@code covey master} commands. */
 @Command(name = "master", description = "Adds, removes and swaps masters.")
 public final class MasterCommands {
 
@@ -18,7 +18,7 @@ public final class MasterCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public MasterCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -38,7 +38,8 @@ public final class MasterCommands {
                     clock,
                     EVENTS,
                     event -> regroups(event) && !seat(client, id).isEmpty(),
-                    ("Node '%s' is being promoted, but the other masters did not admit it within %s. See 'covey events' and 'covey node show'.")
+                    ("Node '%s' is being promoted, but the other masters did not admit it within"
+                                    + " %s. See 'covey events' and 'covey node show'.")
                             .formatted(node, patience.timeout));
             seat = seat(client, id);
         }
@@ -49,7 +50,8 @@ public final class MasterCommands {
         return switch (seat) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->
-                    ("Node '%s' is a master, without a vote for now: voters are added in pairs to keep their number odd. See 'covey masters'.")
+                    ("Node '%s' is a master, without a vote for now: voters are added in pairs to"
+                                    + " keep their number odd. See 'covey masters'.")
                             .formatted(node);
             default -> "Node '%s' is becoming a master. See 'covey masters'.".formatted(node);
         };
@@ -93,7 +95,7 @@ public final class MasterCommands {
         return event.path("reason").asString("").equals("quorum_changed");
     }
 
-    /** What a node is among the masters; empty while it is not among them. */
+    /** Returns "voter" or "learner"; empty if the node is not a master. */
     private static String seat(Client client, String id) {
         for (JsonNode master : client.get(Api.of(ALL)).json().path("items")) {
             if (master.path("node").asString("").equals(id)) {
@@ -110,7 +112,8 @@ public final class MasterCommands {
                             + " with a code.")
     void swap(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.") String node) {
+            @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.")
+                    String node) {
         String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
         JsonNode answer = connection.client().post(path, Api.body()).json();
         Output output = connection.output();
@@ -121,14 +124,17 @@ public final class MasterCommands {
         String id = answer.path("id").asString();
         output.done(
                 answer,
-                ("Confirm the swap within ten minutes. To get the code, run 'covey operation show %s --code' as root on the active master. Then run 'covey operation confirm %1$s CODE'.")
+                ("Confirm the swap within ten minutes. To get the code, run 'covey operation show"
+                     + " %s --code' as root on the active master. Then run 'covey operation confirm"
+                     + " %1$s CODE'.")
                         .formatted(id));
     }
 
     @Command(name = "transfer", description = "Makes a standby the active master.")
     void transfer(
             @Mixin Connection connection,
-            @Parameters(paramLabel = "NODE", description = "Standby master to make active.") String node) {
+            @Parameters(paramLabel = "NODE", description = "Standby master to make active.")
+                    String node) {
         String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
         var changed = connection.client().post(path, Api.body());
         connection.output().done(changed.json(), "Node '" + node + "' is the active master.");

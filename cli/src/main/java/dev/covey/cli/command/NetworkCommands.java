@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Private networks of instances. */
+/** The {@code covey network} commands. */
 @Command(name = "network", description = "Manages private networks for instances.")
 public final class NetworkCommands {
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Nodes: the machines of the cluster. */
+/** The {@code covey node} commands. */
 @Command(name = "node", description = "Manages the cluster's nodes.")
 public final class NodeCommands {
 
@@ -25,7 +25,7 @@ public final class NodeCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public NodeCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -84,14 +84,16 @@ public final class NodeCommands {
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
-                            description = "Name of the new node. Defaults to the server's host name.")
+                            description =
+                                    "Name of the new node. Defaults to the server's host name.")
                     @Nullable String name,
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
                             defaultValue = "worker",
                             description =
-                                    "Role of the new node: worker (default), master, master,worker, witness or observer.")
+                                    "Role of the new node: worker (default), master, master,worker,"
+                                            + " witness or observer.")
                     String role) {
         ObjectNode wish = Api.body("name", name, "role", role);
         follow.until(connection, target.send(connection.client(), Api.of(ALL), wish), clock);

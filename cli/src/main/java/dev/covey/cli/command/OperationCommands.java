@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Operations: long jobs with stages. */
+/** The {@code covey operation} commands. */
 @Command(name = "operation", description = "Shows and controls long-running operations.")
 public final class OperationCommands {
 
@@ -21,7 +21,7 @@ public final class OperationCommands {
 
     private final InstantSource clock;
 
-    /** Waits by a clock. */
+    /** Creates the commands with the clock used for timeouts. */
     public OperationCommands(InstantSource clock) {
         this.clock = clock;
     }

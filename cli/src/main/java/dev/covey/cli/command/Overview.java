@@ -18,7 +18,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The commands that show the whole cluster. */
+/**
+ * Implements the cluster-wide commands {@code status}, {@code masters}, {@code top} and {@code
+ * events}.
+ */
 final class Overview {
 
     private Overview() {}
@@ -85,7 +88,7 @@ final class Overview {
         return text(cluster, "/status/state") + (why.isEmpty() ? "" : ": " + why);
     }
 
-    /** Nothing where there is none: few clusters have one. */
+    /** Formats the witness count; empty if there are none. */
     private static String witnesses(JsonNode masters) {
         long count =
                 masters.path("items")
@@ -171,14 +174,15 @@ final class Overview {
                 }
             }
         } catch (IOException e) {
-            // as if it had ended
+            // handled like the end of the stream
         }
         throw new Refusal(
                 ExitCode.UNAVAILABLE,
-                "The event stream was interrupted. Check that the master is running, then try again.");
+                "The event stream was interrupted. Check that the master is running, then try"
+                        + " again.");
     }
 
-    /** For a program one document a line. */
+    /** Formats an event as one line of text, or of JSON for machine-readable output. */
     private static String line(Output output, JsonNode event) {
         return output.machine()
                 ? event.toString()

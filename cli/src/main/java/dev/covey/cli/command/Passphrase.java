@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What backups are encrypted with. */
+/** The option that supplies the backup passphrase. */
 public final class Passphrase {
 
     private static final String VARIABLE = "COVEY_BACKUP_PASSPHRASE";
@@ -28,7 +28,7 @@ public final class Passphrase {
         return SecretSource.read(file, VARIABLE);
     }
 
-    /** The passphrase; asks for it if there is somebody to ask. */
+    /** Returns the passphrase, prompting for it on a terminal if necessary. */
     public String need() {
         return given().orElseGet(Passphrase::asked);
     }

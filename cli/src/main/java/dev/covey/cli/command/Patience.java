@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** Whether a command waits for what it has begun, and for how long. */
+/** The {@code --wait} and {@code --timeout} options of long-running commands. */
 final class Patience {
 
     private static final int MOST_TRIES = 30;
@@ -30,9 +30,9 @@ final class Patience {
     String timeout = "1h";
 
     /**
-     * The first item of a live list that is what is waited for; those that are there come first.
+     * Watches a list and returns the first matching item, starting with existing items.
      *
-     * @param late what is said when it takes too long
+     * @param late the error message on timeout
      */
     JsonNode first(
             Connection connection,

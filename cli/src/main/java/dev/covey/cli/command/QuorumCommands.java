@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** The quorum: whether the masters can decide, and what that survives. */
+/** The {@code covey quorum} commands. */
 @Command(name = "quorum", description = "Shows and recovers the masters' quorum.")
 public final class QuorumCommands {
 
@@ -61,7 +61,9 @@ public final class QuorumCommands {
         reply.staleSeconds().ifPresent(s -> problems.add("This answer may be " + s + " s old."));
         if (!masters.at("/quorum/ok").asBoolean(false)) {
             problems.add(
-                    "This master has no quorum; users are still served. Run 'covey doctor' on any node to find the cause. Only if most masters are permanently lost, run 'covey quorum recover' on a surviving one.");
+                    "This master has no quorum; users are still served. Run 'covey doctor' on any"
+                        + " node to find the cause. Only if most masters are permanently lost, run"
+                        + " 'covey quorum recover' on a surviving one.");
         }
         return new StatusReport(cluster, masters, Json.object(), problems, true);
     }
@@ -106,12 +108,14 @@ public final class QuorumCommands {
                         without.isEmpty() ? "" : ", without " + without);
     }
 
-    /** One line of facts about a cluster. */
+    /** Formats one labeled status line. */
     static String fact(String name, String text) {
         return "%-15s %s".formatted(name, text);
     }
 
-    /** Whether a majority is there, with its numbers; who is there only a leader knows. */
+    /**
+     * Formats the quorum status with vote counts. Only a leader knows which voters are reachable.
+     */
     static String line(JsonNode masters) {
         JsonNode quorum = masters.path("quorum");
         if (quorum.has("summary")) {
@@ -131,7 +135,7 @@ public final class QuorumCommands {
         return "%s (%s)".formatted(quorum.path("ok").asBoolean(false) ? "yes" : "NO", led);
     }
 
-    /** What more may be lost before there is no majority. */
+    /** Describes how many more failures the quorum tolerates. */
     static String survives(JsonNode quorum) {
         if (!quorum.path("ok").asBoolean(false)) {
             return "writes are blocked until a majority elects a leader";

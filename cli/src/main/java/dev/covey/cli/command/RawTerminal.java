@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * This terminal while every key, Ctrl-C too, goes to a program elsewhere. By {@code stty}, which
- * every machine has: it asks the terminal nothing, so that what is typed ahead is not lost.
+ * Puts the terminal into raw mode, so that every key goes to a remote program. By {@code stty},
+ * which every machine has: it asks the terminal nothing, so that what is typed ahead is not lost.
  */
 final class RawTerminal implements AutoCloseable {
 
@@ -20,8 +20,8 @@ final class RawTerminal implements AutoCloseable {
     private static final int SECONDS = 5;
 
     /**
-     * Java does not hear that a window has changed; a shell does, and ends with this process. It
-     * may have changed before the shell listens, so that says the size at first, too.
+     * A script that prints the terminal size at startup and on each SIGWINCH, which Java cannot
+     * catch. It exits with this process.
      */
     private static final String SAY_SIZES =
             "exec 3<&0; cat <&3 >/dev/null & trap 'stty size </dev/tty' WINCH;"
@@ -29,26 +29,26 @@ final class RawTerminal implements AutoCloseable {
 
     private final String before;
 
-    /** The terminal is so until this is closed. */
+    /** Enables raw mode until closed. */
     RawTerminal() throws IOException {
         this.before = stty("-g");
         stty("raw", "-echo");
     }
 
     /**
-     * How large a terminal is.
+     * The size of a terminal.
      *
      * @param columns at least 1
      * @param rows at least 1
      */
     record Size(int columns, int rows) {}
 
-    /** How large it is now. */
+    /** Returns the current size. */
     Size size() throws IOException {
         return size(stty("size"));
     }
 
-    /** Tells of each new size, until that fails. Blocks for as long as this process lives. */
+    /** Reports each size change. Blocks until the callback fails or the process exits. */
     void follow(Consumer<Size> told) throws IOException {
         Process shell =
                 new ProcessBuilder("sh", "-c", SAY_SIZES)

@@ -8,7 +8,7 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The program itself, and the commands that belong to no group. */
+/** The top-level {@code covey} command and the commands without subcommands. */
 @Command(
         name = "covey",
         description = "Turns separate servers into one cluster.",

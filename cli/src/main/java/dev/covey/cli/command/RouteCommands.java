@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Routes: named pools of inbounds. */
+/** The {@code covey route} commands. */
 @Command(name = "route", description = "Manages routes (pools of inbounds).")
 public final class RouteCommands {
 
@@ -42,7 +42,8 @@ public final class RouteCommands {
             @Option(
                             names = "--algorithm",
                             paramLabel = "WORD",
-                            description = "Balancing algorithm: leastLoaded (default) or roundRobin.")
+                            description =
+                                    "Balancing algorithm: leastLoaded (default) or roundRobin.")
                     @Nullable String algorithm) {
         var body = Api.body("name", name, "algorithm", algorithm);
         connection

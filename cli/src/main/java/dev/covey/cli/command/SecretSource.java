@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where a secret comes from that must not be an argument: a file, standard input, a variable. */
+/** Reads a secret from a file, standard input or an environment variable. */
 final class SecretSource {
 
     private static final int LONGEST = 4096;
@@ -19,8 +19,8 @@ final class SecretSource {
     private SecretSource() {}
 
     /**
-     * The first line of a file, or of standard input where that is {@code -}; else what the
-     * variable of the environment holds, if it is there.
+     * Returns the first line of the file ({@code -} for standard input), or the variable's value if
+     * no file is given.
      */
     static Optional<String> read(@Nullable Path file, String variable) {
         if (file == null) {
@@ -33,7 +33,7 @@ final class SecretSource {
                 return line;
             }
         } catch (IOException e) {
-            // said below, as for a file that is empty
+            // reported below, like an empty file
         }
         throw new Refusal(
                 ExitCode.USAGE,

@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Reads secrets, which are never arguments: everybody on the machine sees those. */
+/**
+ * Reads passwords and keys from streams, because command arguments are visible to all local users.
+ */
 final class Secrets {
 
     private static final int LONGEST = 64 * 1024;
 
     private Secrets() {}
 
-    /** A password on standard input; none is refused. */
+    /** Reads a password from standard input; fails if it is empty. */
     static String fromInput() {
         try {
             String password = text(System.in);
@@ -21,13 +23,13 @@ final class Secrets {
                 return password;
             }
         } catch (IOException e) {
-            // as if there were none
+            // treated as empty input
         }
         throw new Refusal(
                 ExitCode.USAGE, "Expected a password on standard input, but there is none.");
     }
 
-    /** All of a stream, without the blanks and line ends behind it. */
+    /** Reads a whole stream and strips trailing whitespace. */
     static String text(InputStream in) throws IOException {
         byte[] content = in.readNBytes(LONGEST + 1);
         if (content.length > LONGEST) {

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** Writes what an instance says, byte by byte, as it comes. */
+/** Streams an instance's output to the terminal. */
 record Speech(OutputStream output, OutputStream errors) {
 
     /**
-     * Writes until it has said all; returns its exit code.
+     * Copies output until the command exits, and returns its exit code.
      *
-     * @param begun is told how what is typed finds it
+     * @param begun receives the command id, which is needed to send input
      */
     int pass(InputStream from, Consumer<String> begun) {
         try (EventStream events = new EventStream(from)) {

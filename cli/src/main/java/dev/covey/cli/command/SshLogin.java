@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How to log in to a server. Secrets come from files, standard input or the keyboard only. */
+/**
+ * Command-line options for SSH credentials. Secrets come from files, standard input or the keyboard
+ * only.
+ */
 final class SshLogin {
 
     @Option(names = "--key", paramLabel = "FILE", description = "Private key to log in with.")
@@ -20,12 +23,12 @@ final class SshLogin {
     @Option(names = "--password-stdin", description = "Read the password from standard input.")
     boolean passwordFromInput;
 
-    /** True if the caller says how. */
+    /** Returns whether a credential option was given. */
     boolean given() {
         return key != null || passwordFromInput;
     }
 
-    /** Adds the secret to a server; asks for a password if there is somebody to ask. */
+    /** Adds the key or password to a request, prompting on a terminal if necessary. */
     void addTo(ObjectNode server, String target) {
         Path file = key;
         if (file != null) {
@@ -44,7 +47,7 @@ final class SshLogin {
                 return text + "\n";
             }
         } catch (IOException e) {
-            // said below, as for a file that holds something else
+            // reported below, like a file without a key
         }
         throw new Refusal(
                 ExitCode.USAGE,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where a server is reached over SSH, and where it stands. */
+/** Command-line options for a server to install over SSH. */
 final class SshTarget {
 
     private static final Pattern FORM =
@@ -33,7 +33,9 @@ final class SshTarget {
     @Option(
             names = "--host-key",
             paramLabel = "SHA256:…",
-            description = "Expected SSH host key fingerprint. Without it, you must confirm an unknown key in a terminal.")
+            description =
+                    "Expected SSH host key fingerprint. Without it, you must confirm an unknown key"
+                            + " in a terminal.")
     @Nullable String hostKey;
 
     private ObjectNode server() {
@@ -59,8 +61,8 @@ final class SshTarget {
     }
 
     /**
-     * Sends what is wished, and the server. Asks a person whether the machine is the right one;
-     * without a person it is refused.
+     * Posts a request with the server's details. Asks the user to confirm an unknown host key, or
+     * fails without a terminal.
      */
     JsonNode send(Client client, String path, ObjectNode wish) {
         ObjectNode body = wish.deepCopy();

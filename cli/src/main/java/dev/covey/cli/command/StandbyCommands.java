@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Copies of the cluster elsewhere: observers, which follow and never vote. */
+/** The {@code covey standby} commands, for off-site observers. */
 @Command(name = "standby", description = "Manages off-site standby copies of the cluster.")
 public final class StandbyCommands {
 

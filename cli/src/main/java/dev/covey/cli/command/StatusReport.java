@@ -11,10 +11,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the status commands print. The first three parts have the shapes of the API.
+ * The cluster state that the status commands print. The first three components use the API's JSON
+ * format.
  *
- * @param problems a sentence with cause and remedy for each thing that is wrong
- * @param answered false if no master answered, so that the parts hold only what a node's disk knows
+ * @param problems the cause and remedy of each problem
+ * @param answered false if no master answered and the data comes from the node's disk
  */
 public record StatusReport(
         JsonNode cluster,

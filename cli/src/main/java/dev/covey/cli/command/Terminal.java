@@ -3,7 +3,7 @@ package dev.covey.cli.command;
 import java.io.Console;
 import java.util.Optional;
 
-/** The person at the keyboard, if there is one. */
+/** Access to the interactive terminal, if the command has one. */
 public final class Terminal {
 
     private Terminal() {}

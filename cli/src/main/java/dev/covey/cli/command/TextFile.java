@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file that is sent as it is. */
+/** Reads a small text file for a request body. */
 final class TextFile {
 
     private static final int LONGEST = 256 * 1024;
 
     private TextFile() {}
 
-    /** All of it; refuses a file that cannot be read, is no text in UTF-8, or is long. */
+    /** Returns the content; rejects a file that is unreadable, not UTF-8 or too large. */
     static String read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(LONGEST + 1);
@@ -27,10 +27,11 @@ final class TextFile {
                         .toString();
             }
         } catch (IOException e) {
-            // said below, as for a file that is too long
+            // reported below, like an oversized file
         }
         throw new Refusal(
                 ExitCode.USAGE,
-                "Expected '%s' to be a readable text file of at most 256 KiB, but it is not.".formatted(file));
+                "Expected '%s' to be a readable text file of at most 256 KiB, but it is not."
+                        .formatted(file));
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A key for DNS updates in the form of BIND, as {@code tsig-keygen} writes it. */
+/** Parses a BIND key file for signed DNS updates, as written by {@code tsig-keygen}. */
 final class TsigKeyFile {
 
     private static final Pattern NAME = Pattern.compile("\\bkey\\s+\"?([^\\s\"{;]+)\"?\\s*\\{");
@@ -20,7 +20,7 @@ final class TsigKeyFile {
 
     private TsigKeyFile() {}
 
-    /** What the API wants to know of the key. */
+    /** Returns the key's name, algorithm and secret as API fields. */
     static ObjectNode read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             String text = Secrets.text(in);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Users: accounts of the VPN. */
+/** The {@code covey user} commands. */
 @Command(name = "user", description = "Manages VPN users and their subscription links.")
 public final class UserCommands {
 
@@ -23,7 +23,7 @@ public final class UserCommands {
 
     private final InstantSource clock;
 
-    /** Reads relative dates against a clock. */
+    /** Creates the commands with the clock that resolves relative dates. */
     public UserCommands(InstantSource clock) {
         this.clock = clock;
     }
@@ -77,7 +77,9 @@ public final class UserCommands {
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description = "Route that the user can use. Repeatable. Defaults to all routes.")
+                            description =
+                                    "Route that the user can use. Repeatable. Defaults to all"
+                                            + " routes.")
                     @Nullable List<String> routes,
             @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note) {
@@ -110,7 +112,9 @@ public final class UserCommands {
             @Option(
                             names = "--route",
                             paramLabel = "ROUTE",
-                            description = "Route that the user can use. Repeatable. Use '' for all routes.")
+                            description =
+                                    "Route that the user can use. Repeatable. Use '' for all"
+                                            + " routes.")
                     @Nullable List<String> routes,
             @Option(names = "--note", paramLabel = "TEXT", description = "Free-form note.")
                     @Nullable String note,

@@ -12,14 +12,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Machines that wait for an administrator to let them in. */
+/** Lists and finds join requests that wait for approval. */
 final class Waiting {
 
     private static final String WAITS = "waiting";
 
     private Waiting() {}
 
-    /** Those that wait with one join string. */
+    /** Returns the pending requests of one join string. */
     static List<JsonNode> of(JsonNode string) {
         return string.at("/status/requests")
                 .valueStream()
@@ -42,7 +42,7 @@ final class Waiting {
         connection.output().list(answer, table, "There are no pending join requests.");
     }
 
-    /** Lets the machine of that name or id in, or rejects it. */
+    /** Approves or rejects the request with this machine name or id. */
     static void decide(Connection connection, String machine, String verb, String sentence) {
         List<JsonNode> named =
                 all(connection).stream()
@@ -71,7 +71,7 @@ final class Waiting {
         return request.path(field).asString("").equals(text);
     }
 
-    /** Each with the id of its join string. */
+    /** Returns all pending requests, each with the id of its join string. */
     private static List<JsonNode> all(Connection connection) {
         List<JsonNode> all = new ArrayList<>();
         JsonNode strings = connection.client().list(Api.of(JoinCommands.ALL));

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Who the cluster tells of events by HTTP. */
+/** The {@code covey webhook} commands. */
 @Command(name = "webhook", description = "Configures a webhook for events.")
 public final class WebhookCommands {
 

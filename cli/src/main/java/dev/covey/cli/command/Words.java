@@ -17,12 +17,12 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The words of an unfinished command line: where they lead, and what could come next. */
+/** Parses a partial command line and finds completion candidates. */
 final class Words {
 
     private static final int MOST = 200;
 
-    /** Where the names are that a label stands for. */
+    /** The API collection that supplies names for each parameter label. */
     private static final Map<String, String> NAMES =
             Map.ofEntries(
                     Map.entry("CLUSTER", Client.CLUSTERS),
@@ -76,7 +76,7 @@ final class Words {
         return last;
     }
 
-    /** What could stand in its place, if it goes on as it begins. */
+    /** Returns the candidates for the last word; the caller filters them by prefix. */
     List<String> candidates() {
         if (open.isPresent()) {
             return of(open.get());
@@ -127,7 +127,7 @@ final class Words {
         };
     }
 
-    /** A shell that completes says nothing of what goes wrong. */
+    /** Fetches resource names. Ignores errors, because completion must stay silent. */
     private List<String> names(String path) {
         try {
             Target.Asked asked =

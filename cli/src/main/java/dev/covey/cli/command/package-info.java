@@ -1,4 +1,4 @@
-/** The commands, one class for each group of them. */
+/** The CLI commands that call the REST API, one class per command group. */
 @NullMarked
 package dev.covey.cli.command;
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Values as people read them. Control characters never reach the terminal. */
+/** Formats JSON values for table cells. Control characters never reach the terminal. */
 public final class Cells {
 
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
@@ -14,7 +14,7 @@ public final class Cells {
 
     private Cells() {}
 
-    /** A text, number or list; nothing for what is absent. */
+    /** Formats a string, number or list; empty for a missing value. */
     public static String text(JsonNode node) {
         if (node.isMissingNode() || node.isNull()) {
             return "";
@@ -26,18 +26,18 @@ public final class Cells {
         return safe(text).replace('\n', '?');
     }
 
-    /** A text whose characters neither control a terminal nor turn its lines around. */
+    /** Replaces terminal control and bidirectional override characters. */
     public static String safe(String text) {
         return text.replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\n]]", "?");
     }
 
-    /** What somebody gave, short enough to be repeated in one line. */
+    /** Sanitizes and truncates user input for quoting in a one-line message. */
     public static String quoted(String text) {
         String line = safe(text).replace('\n', '?');
         return line.length() <= LONGEST_QUOTE ? line : line.substring(0, LONGEST_QUOTE) + "…";
     }
 
-    /** A time, such as {@code 2031-01-31T12:00:00Z}; nobody reads fractions of a second. */
+    /** Formats a time to the second, such as {@code 2031-01-31T12:00:00Z}. */
     public static String time(JsonNode node) {
         return text(node).replaceFirst("\\.[0-9]+Z$", "Z");
     }
@@ -61,7 +61,7 @@ public final class Cells {
                         Locale.ROOT, value < 10 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
     }
 
-    /** A share of one as per cent. */
+    /** Formats a fraction as a percentage. */
     public static String percent(JsonNode node) {
         return node.isNumber() ? String.format(Locale.ROOT, "%.0f %%", node.asDouble() * 100) : "";
     }

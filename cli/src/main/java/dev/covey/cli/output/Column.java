@@ -3,7 +3,7 @@ package dev.covey.cli.output;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** One column of a table: its heading, and how its cell is made of an item. */
+/** A column of a CLI table: its heading and the function that renders an item's cell. */
 public record Column(String heading, Function<JsonNode, String> cell) {
 
     /** The text at a JSON pointer, or nothing. */

@@ -1,6 +1,6 @@
 package dev.covey.cli.output;
 
-/** How answers are printed. */
+/** The values of the {@code -o} option. */
 public enum Format {
     TABLE,
     JSON,

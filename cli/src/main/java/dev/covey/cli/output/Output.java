@@ -7,8 +7,8 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prints answers on standard output and all else on standard error, so that a script reads one and
- * a person both.
+ * Prints CLI results to standard output and all other messages to standard error, so that scripts
+ * can parse the results.
  */
 public final class Output {
 
@@ -23,7 +23,7 @@ public final class Output {
         this.err = err;
     }
 
-    /** True if a program reads the answer. */
+    /** Returns whether the format is JSON or YAML. */
     public boolean machine() {
         return format != Format.TABLE;
     }
@@ -43,7 +43,7 @@ public final class Output {
         out.flush();
     }
 
-    /** Prints one thing: its fields line by line, or the whole answer. */
+    /** Prints one resource, field by field or as a document. */
     public void show(JsonNode answer) {
         if (machine()) {
             document(answer);
@@ -53,7 +53,7 @@ public final class Output {
         out.flush();
     }
 
-    /** Prints one thing that was made or changed: one sentence, or the whole answer. */
+    /** Reports a successful change, as a sentence or as a document. */
     public void done(JsonNode answer, String sentence) {
         if (machine()) {
             document(answer);
@@ -62,7 +62,7 @@ public final class Output {
         }
     }
 
-    /** Says that something is gone. */
+    /** Reports a successful deletion. */
     public void gone(String name, String sentence) {
         done(Json.object().put("name", name).put("deleted", true), sentence);
     }
@@ -79,7 +79,7 @@ public final class Output {
         out.flush();
     }
 
-    /** Prints a remark for the person, on standard error. */
+    /** Prints a message for the user to standard error. */
     public void note(String text) {
         err.println(text);
         err.flush();

@@ -4,7 +4,7 @@ import io.nayuki.qrcodegen.QrCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** QR codes (ISO/IEC 18004) of half blocks, two rows of modules to a line. */
+/** Renders QR codes (ISO/IEC 18004) in a terminal with half blocks, two module rows per line. */
 public final class Qr {
 
     private static final int QUIET = 2;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Lines up columns by the number of their code points. */
+/** Renders rows as a text table with aligned columns. */
 public final class Table {
 
     private final List<Column> columns;
@@ -14,7 +14,7 @@ public final class Table {
         this.columns = List.of(columns);
     }
 
-    /** The lines of the table, heading first; one sentence when there is nothing. */
+    /** Returns the table's lines, starting with the headings. */
     public List<String> lines(Iterable<JsonNode> items) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(columns.stream().map(Column::heading).toList());

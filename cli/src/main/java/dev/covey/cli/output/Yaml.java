@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** JSON as YAML 1.2 in block style; texts are quoted as JSON texts, which YAML 1.2 contains. */
+/** Renders JSON as block-style YAML 1.2 for {@code -o yaml}. Strings keep their JSON quoting. */
 final class Yaml {
 
     private Yaml() {}

@@ -1,4 +1,4 @@
-/** How answers are printed: tables, JSON, YAML. */
+/** Formats CLI output as tables, JSON or YAML. */
 @NullMarked
 package dev.covey.cli.output;
 

@@ -14,19 +14,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks to be let in until there is an answer. The same machine may ask as often as it likes, of any
- * master: it is known by its key, and let in once.
+ * Repeats a join request until a master admits or rejects this machine. The same machine may ask as
+ * often as it likes, of any master: it is known by its key, and let in once.
  */
 final class Admittance {
 
-    /** The code of what ends without an answer: the machine may have been let in. */
+    /** The error code for an unanswered join, which may have succeeded. */
     static final String UNANSWERED = "join_unanswered";
 
     private static final String AWAITED = "approval_awaited";
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
 
-    /** Shorter than a request lasts, so that no second one is made of it. */
+    /** Shorter than a join request's lifetime, so that a retry never creates a second one. */
     private static final Duration LONGEST_WAIT = JoinRequest.LASTS.minusMinutes(1);
 
     private final JoinClient client;
@@ -36,10 +36,10 @@ final class Admittance {
     private final Consumer<String> notes;
 
     /**
-     * Asks these masters.
+     * Creates a requester for these masters.
      *
-     * @param waiting is called once, when an administrator must decide
-     * @param notes takes sentences for the person who waits
+     * @param waiting called once if an administrator must approve
+     * @param notes receives progress messages
      */
     Admittance(
             JoinClient client,
@@ -54,7 +54,7 @@ final class Admittance {
         this.notes = notes;
     }
 
-    /** The answer that lets in. A refusal is thrown as it came. */
+    /** Returns the accepting response; rethrows a rejection. */
     JsonNode ask(ObjectNode request) {
         long begun = clock.nanos();
         long heard = begun;
@@ -100,7 +100,7 @@ final class Admittance {
         return problem.code().equals(AWAITED);
     }
 
-    /** What another master, or the same in a moment, may answer otherwise. */
+    /** Returns whether a retry may succeed. */
     private static boolean passing(Problem problem) {
         return problem instanceof Problem.Unavailable || problem instanceof Problem.Unknown;
     }

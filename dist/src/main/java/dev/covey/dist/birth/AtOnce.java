@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Asks many things at the same time. */
+/** Runs calls in parallel and collects their results. */
 final class AtOnce {
 
     private AtOnce() {}
 
-    /** A question, and what to say if it has no answer in time. */
+    /** A call and its fallback result on timeout. */
     record Question<T>(Supplier<T> ask, T otherwise) {}
 
-    /** The answers in the order of the questions. Waits that long in all. */
+    /** Returns the results in call order, waiting at most the given total time. */
     static <T> List<T> answers(Tasks tasks, List<Question<T>> questions, Duration longest) {
         List<CompletableFuture<T>> running = new ArrayList<>();
         for (Question<T> question : questions) {
@@ -41,7 +41,7 @@ final class AtOnce {
         return answers;
     }
 
-    /** Until all have come; a failure is thrown when its answer is read. */
+    /** Waits for all calls. A failure is thrown later, when its result is read. */
     private static <T> void awaitAll(List<CompletableFuture<T>> running, Duration longest) {
         try {
             CompletableFuture.allOf(running.toArray(CompletableFuture[]::new))
@@ -49,7 +49,7 @@ final class AtOnce {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // Those that have come are used.
+            // Use the results that have arrived.
         }
     }
 }

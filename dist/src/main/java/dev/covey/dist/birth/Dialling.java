@@ -22,9 +22,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whether every connection that this machine will need can be made, in both directions: from here
- * to each master on each of its links, and, for a master or a witness, from each master to here.
- * Nobody dials a worker. Takes a few seconds at most.
+ * Checks before a join that this machine reaches every master and, if it will vote, that they reach
+ * it. Nobody dials a worker. Takes a few seconds at most.
  */
 final class Dialling {
 
@@ -48,23 +47,23 @@ final class Dialling {
         this.tasks = tasks;
     }
 
-    /** What keeps this machine from working as it should, as sentences. */
+    /** Returns the errors that prevent the join. */
     List<String> faults() {
         return List.copyOf(faults);
     }
 
-    /** What it can do without, as sentences. */
+    /** Returns the warnings that do not prevent the join. */
     List<String> notes() {
         return List.copyOf(notes);
     }
 
-    /** A sentence, and whether it is a fault. */
+    /** A message, and whether it is an error. */
     private record Said(String sentence, boolean fault) {}
 
     /**
-     * Dials, and has itself dialled.
+     * Runs the outbound and dial-back checks.
      *
-     * @param request to join, with the secret, for masters that have shown who they are
+     * @param request the join request with its secret, sent only to authenticated masters
      */
     void look(List<Seen> masters, ObjectNode request, DialProof proof) {
         List<Seen> there = masters.stream().filter(master -> !master.lost()).toList();

@@ -18,9 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Listens, while checks are made, on the ports that this machine will have as a master, and proves
- * to whoever dials that it is this machine. A port that cannot be had is left out: that is another
- * check's fault to tell.
+ * Listens on a joining master's future ports and proves its identity to masters that connect back.
+ * Skips ports that are in use; the preflight check reports those.
  */
 final class Doorway implements AutoCloseable {
 
@@ -44,7 +43,7 @@ final class Doorway implements AutoCloseable {
                         tasks);
     }
 
-    /** Opens them. */
+    /** Starts listening on the ports. */
     static Doorway open(String listen, Ports ports, DialProof proof, Tasks tasks) {
         Doorway doorway = new Doorway(proof, tasks);
         for (int port : List.of(ports.https(), ports.agents(), ports.raft())) {
@@ -66,7 +65,7 @@ final class Doorway implements AutoCloseable {
             doors.put(port, door);
             tasks.executeHeavy(() -> acceptor.serve(door, this::answer));
         } catch (IOException e) {
-            // No socket at all: nothing listens, and the check says what it did not reach.
+            // No socket is available, so nothing listens on this port.
         }
     }
 
@@ -77,7 +76,7 @@ final class Doorway implements AutoCloseable {
 
     private void answer(Socket visitor) throws IOException {
         proof.answer(visitor.getInputStream(), visitor.getOutputStream());
-        // Who dialled hangs up first, so that the port is free at once for the node.
+        // Let the peer close first, so that the node can bind the port immediately.
         var _ = visitor.getInputStream().read();
     }
 

@@ -15,21 +15,21 @@ import dev.covey.runtime.ids.Ids;
 import java.time.InstantSource;
 import java.util.Set;
 
-/** Founds a cluster of one node in an empty data directory. */
+/** Creates a one-node cluster in an empty data directory. */
 public final class Founding {
 
     private final InstantSource clock;
     private final Ids ids;
 
-    /** Founds with these clocks and this chance. */
+    /** Creates a bootstrapper with a clock and a source of ids and secrets. */
     public Founding(InstantSource clock, Ids ids) {
         this.clock = clock;
         this.ids = ids;
     }
 
     /**
-     * Makes keys, authority and node file. The first administrator's password is left in the
-     * directory for the first start. What fails is erased again.
+     * Creates the keys, CA and node file, and stores the initial admin password for the first
+     * start. Erases the directory on failure.
      */
     public NodeFile found(
             DataDirectory directory,

@@ -22,8 +22,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Speaks to the masters that a join string names. Each connection verifies that the server belongs
- * to the cluster of the string before anything is sent. Safe from any thread.
+ * The HTTPS client for the masters that a join string names. Each connection verifies that the
+ * server belongs to the cluster of the string before anything is sent. Safe from any thread.
  */
 final class JoinClient {
 
@@ -40,7 +40,7 @@ final class JoinClient {
         this.clock = clock;
     }
 
-    /** A master that answers and belongs to the right cluster; without one, why, for each. */
+    /** Returns the first reachable master of the cluster, or adds the reasons to {@code faults}. */
     Optional<Endpoint> reachable(List<String> faults) {
         List<String> why = new ArrayList<>();
         for (Endpoint master : string.masters()) {
@@ -57,7 +57,7 @@ final class JoinClient {
         return Optional.empty();
     }
 
-    /** Why a master of this cluster does not answer at a place; absent if one does. */
+    /** Returns why no master of this cluster responds at the endpoint; empty if one does. */
     Optional<String> fault(Endpoint master) {
         return fault(master, LONGEST_LOOK);
     }
@@ -71,7 +71,7 @@ final class JoinClient {
         }
     }
 
-    /** Sends a request, which holds the secret; what is refused is a problem. */
+    /** Sends a request that contains the join secret; throws a problem on any failure. */
     JsonNode send(Endpoint master, String path, JsonNode body) {
         try {
             return ask(master, path, body);
@@ -84,7 +84,7 @@ final class JoinClient {
         }
     }
 
-    /** The same; where no answer comes, it is not known what was done. */
+    /** Sends a request. An {@code IOException} means that the outcome is unknown. */
     JsonNode ask(Endpoint master, String path, JsonNode body) throws IOException {
         HttpResponse<byte[]> answer =
                 exchange(
@@ -135,7 +135,8 @@ final class JoinClient {
     }
 
     /**
-     * By address, because a host name would take the place of the name that the cluster asks for.
+     * Builds the URI from the IP address, because a host name would override the cluster's SNI
+     * name.
      */
     private static URI uri(Endpoint master, String path) throws UnknownHostException {
         String address = InetAddress.getByName(master.host()).getHostAddress();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a master answers a machine that it lets in; all bytes are base64.
+ * A master's response to an accepted join; binary fields are base64.
  *
  * @param chain the node's certificates, DER, leaf first
  * @param authorities DER

@@ -33,13 +33,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Joins a cluster with a join string. Whenever it dies, it can be repeated with the same string:
- * the key stays in the data directory, and a machine with that key is let in again until it has
- * been heard from.
+ * Joins this machine to a cluster with a join string. An interrupted join can be repeated with the
+ * same string: the key stays in the data directory, and masters accept it again until the node
+ * first reports.
  */
 public final class Joining {
 
-    /** The code of what ends without an answer: this machine may have been let in. */
+    /** The error code for an unanswered join, which may have succeeded. */
     public static final String UNANSWERED = Admittance.UNANSWERED;
 
     private final Clock clock;
@@ -48,14 +48,14 @@ public final class Joining {
     private final Tenant tenant;
 
     /**
-     * What uses this machine's ports until it has joined. Checks of a machine that is to be a
-     * master or a witness listen on these ports themselves.
+     * A server that holds this machine's ports before the join and must release them for the
+     * dial-back check of a master or witness.
      */
     public interface Tenant {
         /** Frees the ports. */
         void leave();
 
-        /** Takes them again. */
+        /** Binds the ports again. */
         void comeBack();
     }
 
@@ -69,15 +69,15 @@ public final class Joining {
             };
 
     /**
-     * Joins as a node of this version of Covey.
+     * Creates a joiner for this version of Covey.
      *
-     * @param notes takes sentences for the person who waits
+     * @param notes receives progress messages
      */
     public Joining(Clock clock, String version, Consumer<String> notes) {
         this(clock, version, notes, NOBODY);
     }
 
-    /** The same where something uses the ports that a master will have. */
+    /** Creates a joiner for a machine on which another server holds the node's ports. */
     public Joining(Clock clock, String version, Consumer<String> notes, Tenant tenant) {
         this.clock = clock;
         this.version = version;
@@ -86,9 +86,8 @@ public final class Joining {
     }
 
     /**
-     * Makes every check that can be made without joining, on this machine and in the cluster, in
-     * both directions, and refuses with all that fail, and those that are known already; returns
-     * the master that answered.
+     * Runs all local and remote checks without joining, and returns the master that responded.
+     * Throws one error that lists every failure, including those in {@code known}.
      */
     public Endpoint check(
             JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
@@ -161,15 +160,15 @@ public final class Joining {
     }
 
     /**
-     * Joins and fills the data directory. What is refused leaves nothing behind; what ends without
-     * an answer leaves the key, so that it can be repeated.
+     * Joins and populates the data directory. A rejected join leaves nothing behind; an unanswered
+     * one keeps the key for a retry.
      */
     public NodeFile join(JoinString string, DataDirectory directory, NodePlan plan) {
         boolean again = directory.unfinished();
         if (!again) {
             directory.checkEmpty();
         }
-        // A directory that is in use says so before masters are troubled.
+        // Fail on a locked directory before contacting any master.
         directory.holder().ifPresent(_ -> directory.lock().close());
         Endpoint master = check(string, directory, plan, List.of());
         try (DirectoryLock _ = directory.begin()) {
@@ -203,7 +202,7 @@ public final class Joining {
                             notes)
                     .ask(request(string, plan, key));
         } catch (ProblemException e) {
-            // What an earlier attempt may have been let in with is kept for the next one.
+            // Keep the key if an attempt may already have been accepted with it.
             if (!again && !e.problem().code().equals(Admittance.UNANSWERED)) {
                 directory.erase();
             }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What this machine is to be, before anything is made.
+ * The settings of a node that is about to be created.
  *
  * @param certificate PEM file for the console's port; absent for one of the cluster's own
  */
@@ -30,12 +30,12 @@ public record NodePlan(
         Optional<Path> certificate,
         Optional<Path> certificateKey) {
 
-    /** The same, dialled at another address. */
+    /** Returns a copy with a different public address. */
     public NodePlan dialled(String address) {
         return new NodePlan(name, zone, links, address, ports, listen, certificate, certificateKey);
     }
 
-    /** Every fault that stands in the way of making it, as sentences. */
+    /** Returns a message for each failed preflight check. */
     public List<String> faults(Path dataDirectory, Set<Role> roles, Instant now) {
         List<String> faults = new ArrayList<>(Preflight.disk(dataDirectory));
         faults.addAll(Preflight.ports(listen, ports, roles));
@@ -55,7 +55,7 @@ public record NodePlan(
                 .formatted(link.number(), link.address(), listen);
     }
 
-    /** Every fault of a certificate that is given for the console's port, as sentences. */
+    /** Returns a message for each problem with a user-supplied console certificate. */
     public static List<String> certificateFaults(
             Optional<Path> certificate, Optional<Path> key, String publicAddress, Instant now) {
         if (certificate.isPresent() != key.isPresent()) {
@@ -68,7 +68,7 @@ public record NodePlan(
                 .orElse(List.of());
     }
 
-    /** Refuses if there are faults, naming all of them. */
+    /** Throws an error that lists all failures, if there are any. */
     public static void check(List<String> faults) {
         if (!faults.isEmpty()) {
             throw new ProblemException(
@@ -76,7 +76,7 @@ public record NodePlan(
         }
     }
 
-    /** What a person should know although nothing is wrong. */
+    /** Returns warnings that do not prevent creating the node. */
     public List<String> warnings() {
         if (OwnAddress.isLoopback(listen)) {
             return List.of(

@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A master, or a witness, as {@code /v1/join:check} tells of it.
+ * A master or witness as listed by {@code /v1/join:check}.
  *
  * @param witness whether it only votes
  * @param address the one that it prefers
@@ -35,7 +35,7 @@ record Seen(
                 Json.read(master.path("ports"), Ports.class));
     }
 
-    /** Whether others must be able to dial it there: on its best link, and on links they share. */
+    /** Returns whether a link is required: the preferred link, and those that both nodes have. */
     boolean needs(Link link, List<Link> others) {
         return link.address().equals(address) || has(others, link.number());
     }

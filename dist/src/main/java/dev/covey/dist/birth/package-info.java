@@ -1,6 +1,6 @@
 /**
- * How a data directory comes to hold a node: by founding a cluster, or by joining one with a join
- * string. What fails leaves nothing behind.
+ * Initializes a node's data directory by creating a cluster or joining one. What fails leaves
+ * nothing behind.
  */
 @NullMarked
 package dev.covey.dist.birth;

@@ -27,16 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packs the running program for other machines, once for all nodes that run from its folder, and
- * keeps the file. For any thread; the first caller waits for the packing (half a minute on two
- * cores), and so does who asks meanwhile.
+ * Packages the running Covey installation for other machines and caches the tarball. Nodes that
+ * share the installation share the cache. Thread-safe; callers block during packaging (about 30 s
+ * on two cores).
  */
 public final class Bundle {
     private static final Logger LOG = LoggerFactory.getLogger(Bundle.class);
     private static final long MINUTES_TO_PACK = 10;
     private static final long ROOM_TO_PREPARE = 1L << 30;
 
-    /** What may stand in a URL inside the script's single quotes. */
+    /** URLs that are safe inside the script's single quotes. */
     private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/\\[\\]-]+");
 
     private final Path home;
@@ -48,11 +48,11 @@ public final class Bundle {
     private volatile Optional<Process> packing = Optional.empty();
 
     /**
-     * A bundle that is not packed yet.
+     * Creates a packager without building anything.
      *
-     * @param home the program's folder: {@code bin}, {@code lib}, {@code share}
-     * @param folder where packages for other kinds of machines lie, and the packed file where the
-     *     program's folder is read-only; need not exist
+     * @param home the installation directory: {@code bin}, {@code lib}, {@code share}
+     * @param folder holds packages for other architectures, and the cache if {@code home} is
+     *     read-only; need not exist
      */
     public Bundle(Path home, Path folder) {
         this.home = home;
@@ -80,10 +80,10 @@ public final class Bundle {
     }
 
     /**
-     * The program for one kind of machine. For this kind it is packed here; for another it is the
-     * file that {@code ./dev package} made, if somebody put it into the folder.
+     * Returns the package for an architecture. The local one is built here; others must be built
+     * with {@code ./dev package} and copied into the folder.
      *
-     * @param architecture as Debian spells it
+     * @param architecture the Debian architecture name
      */
     public synchronized Optional<Tarball> tarball(String architecture) {
         if (architecture.equals(architecture())) {
@@ -98,14 +98,11 @@ public final class Bundle {
             }
             return Optional.ofNullable(other);
         } catch (IOException e) {
-            return Optional.empty(); // nobody put one there
+            return Optional.empty(); // no package for this architecture
         }
     }
 
-    /**
-     * Packs the program before somebody waits for it, if the disk has room for that to be of no
-     * harm.
-     */
+    /** Builds the package in advance if there is enough free disk space. */
     public void prepare() {
         try {
             Files.createDirectories(shelf);
@@ -117,7 +114,7 @@ public final class Bundle {
         }
     }
 
-    /** Ends a packing that is under way: it would outlive this process, in a folder that may go. */
+    /** Stops a running build, which would otherwise outlive this process. */
     public void stop() {
         packing.ifPresent(
                 process -> {
@@ -133,11 +130,10 @@ public final class Bundle {
     }
 
     /**
-     * The script that installs this program on a bare machine. It holds the digest of the package,
-     * so who trusts the script may fetch the package over any connection.
+     * Returns the install script for a new machine. It embeds the package digest, so the package
+     * can be downloaded over an untrusted connection.
      *
-     * @param folderUrl where the machine will find the packages, as {@code
-     *     covey-linux-ARCHITECTURE.tar.gz}
+     * @param folderUrl the URL of the folder with {@code covey-linux-ARCHITECTURE.tar.gz}
      */
     public String installScript(String folderUrl) {
         if (!URL.matcher(folderUrl).matches()) {
@@ -209,9 +205,7 @@ public final class Bundle {
         return name.startsWith("covey-linux-" + architecture() + "-") && name.endsWith(".tar.gz");
     }
 
-    /**
-     * Changes whenever the program does, whichever link leads to it; cheaper than reading it all.
-     */
+    /** Returns a cheap fingerprint of the installation from its real path and file metadata. */
     private String fingerprint() throws IOException {
         MessageDigest digest = newDigest();
         Path real = home.toRealPath();

@@ -1,6 +1,6 @@
 /**
- * This program as a file: what a bare server downloads from a master and what is copied to it over
- * SSH, and the script that installs it there.
+ * Builds the package and install script that new machines get from a master by download or over
+ * SSH.
  */
 @NullMarked
 package dev.covey.dist.bundle;

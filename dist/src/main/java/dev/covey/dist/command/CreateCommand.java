@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Founds a cluster. */
+/** The {@code covey create} command. */
 @Command(name = "create", description = "Creates a cluster and runs its first node.")
 final class CreateCommand implements Runnable {
 
@@ -47,7 +47,7 @@ final class CreateCommand implements Runnable {
         }
     }
 
-    /** Founds a cluster after all checks; returns the first administrator's password. */
+    /** Runs the preflight checks and bootstraps a cluster; returns the initial admin password. */
     static String found(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
         Ids ids = Ids.secure();
         String password = PasswordRule.make(ids::secret);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lists what this master wrote that its cluster went on without. */
+/** The {@code covey quorum diverged} command, which lists writes that a recovery left behind. */
 @Command(
         name = "diverged",
         description = {
@@ -58,7 +58,7 @@ final class DivergedCommand implements Runnable {
         }
     }
 
-    /** A supervisor may try again and again to start what is refused. */
+    /** Retries the lock, because a supervisor may keep restarting the excluded node. */
     private DirectoryLock lock(DataDirectory directory) {
         long since = clock.nanos();
         while (true) {
@@ -97,7 +97,8 @@ final class DivergedCommand implements Runnable {
                                     parting.at().truncatedTo(ChronoUnit.SECONDS),
                                     divergence.exact()
                                             ? "These changes exist only here"
-                                            : "These changes may exist only here, and deletions may be missing"));
+                                            : "These changes may exist only here, and deletions may"
+                                                    + " be missing"));
         }
         output.list(answer, CHANGES, "None: the cluster has all of this master's changes.");
         if (!output.machine()) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Says what is wrong on this machine. */
+/** The {@code covey doctor} command. */
 @Command(
         name = "doctor",
         description =

@@ -14,15 +14,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes what a new cluster of one machine needs to be of use: a route, an inbound, a user. Each
- * step is left out when the thing is there, so that steps which failed can be taken again.
+ * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the
+ * thing is there, so that steps which failed can be taken again.
  */
 final class FirstSteps {
 
-    /** The name of the route that is made. */
+    /** The name of the default route. */
     static final String ROUTE = "default";
 
-    /** The name of the user that is made. */
+    /** The name of the first user. */
     static final String USER = "first";
 
     private static final String API = "/v1/clusters/self";
@@ -35,12 +35,12 @@ final class FirstSteps {
         this.client = client;
     }
 
-    /** What could not be done or should be known, as sentences. */
+    /** Returns warnings for the user. */
     List<String> remarks() {
         return remarks;
     }
 
-    /** Takes the steps; the inbound is left out, with a remark, where it cannot be made. */
+    /** Creates the missing resources. A failed masquerade check only adds a warning. */
     void take(String node, String masquerade, int port) {
         JsonNode routes = list("routes");
         if (routes.isEmpty()) {
@@ -75,7 +75,7 @@ final class FirstSteps {
         return client.get(API + "/" + what).json().path("items");
     }
 
-    /** Refuses what no inbound can be made of, before anything is made. */
+    /** Validates the inbound options before anything is created. */
     static void check(String masquerade, @Nullable Integer port) {
         Endpoint.parse("--masquerade", masquerade, HTTPS);
         if (port != null) {
@@ -83,7 +83,10 @@ final class FirstSteps {
         }
     }
 
-    /** 443 if nothing uses it, else what the port base gives. */
+    /**
+     * Returns 443 if it is free and the port base is the default, otherwise the base's inbound
+     * port.
+     */
     static int port(String listen, Ports ports) {
         boolean usual = ports.equals(Ports.at(Ports.DEFAULT_BASE));
         return usual && Preflight.free(listen, HTTPS) ? HTTPS : ports.inbound();

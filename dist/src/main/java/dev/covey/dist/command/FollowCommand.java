@@ -7,7 +7,7 @@ import dev.covey.pki.join.JoinString;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 
-/** Joins a cluster as a copy of it that never votes. */
+/** The {@code covey standby follow} command, which joins as an observer. */
 @Command(
         name = "follow",
         description =

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Joins a cluster. */
+/** The {@code covey join} command. */
 @Command(name = "join", description = "Joins a cluster with a join string and runs the node.")
 class JoinCommand implements Runnable {
 
@@ -70,7 +70,9 @@ class JoinCommand implements Runnable {
         }
         if (leaveCurrent && directory.inUse()) {
             directory.lock().close(); // refuses while a node runs from it
-            connection.output().note("The previous node's data is kept in " + directory.moveAside());
+            connection
+                    .output()
+                    .note("The previous node's data is kept in " + directory.moveAside());
         }
         if (directory.unfinished()) {
             connection.output().note("Resuming an interrupted join.");
@@ -128,13 +130,15 @@ class JoinCommand implements Runnable {
         }
     }
 
-    /** The process of this machine's witness runs it, too. */
+    /** Waits for an additional witness, which runs in the existing witness's process. */
     private void accompany(DataDirectory first, DataDirectory other) {
         if (first.holder().isPresent()) {
             Nodes.awaitReady(other);
             Nodes.ready(connection.output(), other);
         } else {
-            connection.output().note("The node starts when this machine's existing witness starts.");
+            connection
+                    .output()
+                    .note("The node starts when this machine's existing witness starts.");
         }
     }
 
@@ -153,7 +157,7 @@ class JoinCommand implements Runnable {
         }
     }
 
-    /** Why this machine cannot join because it has; told with all else if it is only asked. */
+    /** Fails if the directory already holds a node; in a dry run, returns the error instead. */
     private List<String> occupied(DataDirectory directory) {
         try {
             Nodes.needNone(directory);

@@ -20,7 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Takes this machine out of its cluster; the program stays. */
+/**
+ * The {@code covey leave} command, which removes this machine from its cluster and keeps Covey
+ * installed.
+ */
 @Command(name = "leave", description = "Leaves the cluster permanently and deletes local data.")
 final class LeaveCommand implements Runnable {
 
@@ -54,7 +57,7 @@ final class LeaveCommand implements Runnable {
         needNoOthers(directory);
         needNoCopy(directory);
         Clock clock = Clock.system();
-        // Who was left outside has been let go already, and is not even listened to.
+        // A master that a recovery excluded is already removed, and its requests are rejected.
         boolean outside =
                 node.master() && new Parted(directory, clock).look(node.nodeId()).isPresent();
         if (!outside) {
@@ -87,7 +90,7 @@ final class LeaveCommand implements Runnable {
         }
     }
 
-    /** They run in this node's process, from a part of its directory. */
+    /** Fails if witnesses of other clusters share this node's process and directory. */
     private static void needNoOthers(DataDirectory directory) {
         for (DataDirectory other : directory.others()) {
             throw new ProblemException(
@@ -98,7 +101,7 @@ final class LeaveCommand implements Runnable {
         }
     }
 
-    /** A node in the foreground ends by itself when it hears that it was removed. */
+    /** Waits for the node to exit. A foreground node exits when it learns of its removal. */
     private static void awaitEnd(DataDirectory directory, Clock clock) {
         long since = clock.nanos();
         while (true) {

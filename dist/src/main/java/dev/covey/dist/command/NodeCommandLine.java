@@ -9,7 +9,7 @@ public final class NodeCommandLine {
 
     private NodeCommandLine() {}
 
-    /** Adds all of them. */
+    /** Registers the local node commands. */
     public static void addTo(Map<String, Supplier<CommandLine>> commands) {
         commands.put("up", () -> new CommandLine(new UpCommand()));
         commands.put("create", () -> new CommandLine(new CreateCommand()));
@@ -29,7 +29,7 @@ public final class NodeCommandLine {
         return standby.addSubcommand(new FollowCommand()).addSubcommand(new PromoteCommand());
     }
 
-    /** Where no master can help, this machine must. */
+    /** Adds the recovery commands, which work on the local data directory. */
     private static CommandLine quorum(CommandLine quorum) {
         return quorum.addSubcommand(new RecoverCommand()).addSubcommand(new DivergedCommand());
     }

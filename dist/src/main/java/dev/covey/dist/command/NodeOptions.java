@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What this machine is to be: the options that up, create, join and server share. */
+/** The node options that {@code up}, {@code create}, {@code join} and {@code server} share. */
 final class NodeOptions {
 
     @Option(
@@ -41,7 +41,9 @@ final class NodeOptions {
     @Option(
             names = "--port-base",
             paramLabel = "P",
-            description = "Base port. The node uses P+3 (console), P+4 (agents), P+5 (database) and P+6 (first inbound). Defaults to 8440.")
+            description =
+                    "Base port. The node uses P+3 (console), P+4 (agents), P+5 (database) and P+6"
+                            + " (first inbound). Defaults to 8440.")
     @Nullable Integer portBase;
 
     @Option(
@@ -52,13 +54,18 @@ final class NodeOptions {
                             + " link.")
     @Nullable String publicAddress;
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "TLS certificate for the console and API.")
+    @Option(
+            names = "--tls-cert",
+            paramLabel = "FILE",
+            description = "TLS certificate for the console and API.")
     @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key for --tls-cert.")
     @Nullable Path certificateKey;
 
-    @Option(names = "--zone", description = "Failure domain of the node, such as a rack or data center.")
+    @Option(
+            names = "--zone",
+            description = "Failure domain of the node, such as a rack or data center.")
     @Nullable String zone;
 
     @Option(
@@ -75,7 +82,7 @@ final class NodeOptions {
         links.addTo(command);
     }
 
-    /** Ports where none are asked for. */
+    /** Sets the port base unless the user gave one. */
     void offerPorts(int base) {
         portBase = or(portBase, base);
     }
@@ -103,7 +110,10 @@ final class NodeOptions {
                 Optional.ofNullable(certificateKey));
     }
 
-    /** The plan for a machine that takes another's place: a name stays, an address does not. */
+    /**
+     * Returns the plan for a replacement machine. Keeps the former public address if it is a host
+     * name.
+     */
     NodePlan plan(String formerAddress) {
         NodePlan plan = plan();
         return publicAddress != null || IpAddress.is(formerAddress)
@@ -116,9 +126,9 @@ final class NodeOptions {
     }
 
     /**
-     * Gives a node that is there already what the options ask for; true if it has to start again to
-     * heed that. What a node cannot change, or not from here, is refused with the remedy. What the
-     * cluster has to know as well is for {@link #tell}.
+     * Applies the options to an existing node's file and returns whether it needs a restart.
+     * Rejects settings that cannot be changed locally. {@link #tell} sends the changes to the
+     * cluster.
      */
     boolean change(DataDirectory directory) {
         NodeFile node = Nodes.need(directory);
@@ -170,7 +180,7 @@ final class NodeOptions {
         return refusals;
     }
 
-    /** Only a master may tell the cluster. */
+    /** Rejects a change that only a master can send to the cluster. */
     private void refuseOnWorker(
             List<String> refusals,
             String option,
@@ -191,7 +201,7 @@ final class NodeOptions {
                     "Expected --listen %s to be an address of this machine, but no interface has it. Give one of its addresses, or 0.0.0.0 for all."
                             .formatted(wanted.listen()));
         }
-        // What it shows already may have run out: that is no reason to refuse something else.
+        // An expired current certificate must not block unrelated changes.
         if (!wanted.certificate().equals(node.certificate())
                 || !wanted.certificateKey().equals(node.certificateKey())
                 || !wanted.publicAddress().equals(node.publicAddress())) {
@@ -205,7 +215,7 @@ final class NodeOptions {
         return faults;
     }
 
-    /** Tells the cluster what the options say about this master that it does not know yet. */
+    /** Sends this master's changed name, zone and public address to the cluster. */
     void tell(Client client, NodeFile node) {
         ObjectNode asked = Json.object();
         Stream.of(

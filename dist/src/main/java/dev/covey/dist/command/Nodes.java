@@ -31,7 +31,7 @@ final class Nodes {
 
     private Nodes() {}
 
-    /** Runs the node here until the process is told to end; {@code whenReady} is called once. */
+    /** Runs the node in this process until shutdown; calls {@code whenReady} once. */
     static void run(DataDirectory directory, Runnable whenReady) {
         run(directory, whenReady, false);
     }
@@ -78,8 +78,8 @@ final class Nodes {
     }
 
     /**
-     * Starts the node as a service and returns when it is ready. A service that runs already goes
-     * on, unless it runs another version of the program or {@code restart} asks for it.
+     * Starts the node as a service and waits until it is ready. Restarts a running service only if
+     * its version differs or {@code restart} is set.
      */
     static String serve(DataDirectory directory, boolean restart) {
         need(directory);
@@ -99,7 +99,7 @@ final class Nodes {
         return service.remark();
     }
 
-    /** Says that a node serves: a sentence, or a document for a program. */
+    /** Reports that the node is ready. */
     static void ready(Output output, DataDirectory directory) {
         NodeFile node = need(directory);
         output.done(
@@ -126,7 +126,7 @@ final class Nodes {
         }
     }
 
-    /** Speaks to the master that runs from the directory, as root on its machine. */
+    /** Returns a client for the local master, authenticated as root. */
     static Client client(DataDirectory directory) {
         Target.Asked here = new Target.Asked(null, null, directory.root());
         return new Client(Target.find(here, Contexts.ofUser()));
@@ -139,8 +139,10 @@ final class Nodes {
     private static ProblemException none(DataDirectory directory) {
         String message =
                 directory.unfinished()
-                        ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey join' with the same join string."
-                        : "Expected a node in %s, but there is none. Create one with 'covey up', 'covey create' or 'covey join'.";
+                        ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"
+                                + " join' with the same join string."
+                        : "Expected a node in %s, but there is none. Create one with 'covey up',"
+                                + " 'covey create' or 'covey join'.";
         return new ProblemException(
                 new Problem.Conflict("no_node", message.formatted(directory.root())));
     }

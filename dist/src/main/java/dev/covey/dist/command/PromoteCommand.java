@@ -2,7 +2,7 @@ package dev.covey.dist.command;
 
 import picocli.CommandLine.Command;
 
-/** A recovery on an observer, which is what it is there for. */
+/** The {@code covey standby promote} command: a quorum recovery on an observer. */
 @Command(
         name = "promote",
         description = {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Tells a worker where its master is now. */
+/** The {@code covey reconnect} command, which points a worker at a master's new address. */
 @Command(
         name = "reconnect",
         description = {
@@ -39,8 +39,7 @@ final class ReconnectCommand implements Runnable {
         NodeFile node = Nodes.need(directory);
         if (node.master()) {
             throw conflict(
-                    "is_master",
-                    "Expected a worker, but '%s' is a master.".formatted(node.name()));
+                    "is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
         Endpoint at = Endpoint.parse("master", master, Ports.at(Ports.DEFAULT_BASE).agents());
         Background service = Background.of(Home.find(), directory.root());

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Goes on with this master alone when most masters are lost for good. */
+/** The {@code covey quorum recover} command, which forces a one-master cluster. */
 @Command(
         name = "recover",
         description = {
@@ -104,7 +104,8 @@ class RecoverCommand implements Runnable {
         output.lines(text.lines());
         if (first && plan.refusal(acceptLoss).isEmpty()) {
             output.note(
-                    "Nothing was changed. If the other masters are permanently lost, run: covey quorum recover --yes"
+                    "Nothing was changed. If the other masters are permanently lost, run: covey"
+                            + " quorum recover --yes"
                             + (acceptLoss ? " " + RecoveryPlan.ACCEPT : ""));
         }
     }
@@ -116,7 +117,7 @@ class RecoverCommand implements Runnable {
         }
     }
 
-    /** Ends a service that runs; says whether it is to be started again. */
+    /** Stops a running service and returns whether to restart it later. */
     private static boolean stop(DataDirectory directory, Background service) {
         Optional<String> holder = directory.holder();
         if (holder.isEmpty()) {

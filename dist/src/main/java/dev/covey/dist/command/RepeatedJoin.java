@@ -16,8 +16,8 @@ final class RepeatedJoin {
     private RepeatedJoin() {}
 
     /**
-     * Returns the node that this same command made before, or empty if the directory holds no node
-     * of this cluster. Refuses another string or name: they ask for something that is not here.
+     * Returns the node that an identical command created, or empty if the directory holds no node
+     * of this cluster. Throws if the join string or name differs.
      */
     static Optional<NodeFile> find(
             DataDirectory directory, JoinString string, @Nullable String name) {

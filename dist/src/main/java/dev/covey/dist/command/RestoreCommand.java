@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a lost cluster again. */
+/** The {@code covey backup restore} command. */
 @Command(
         name = "restore",
         description = {

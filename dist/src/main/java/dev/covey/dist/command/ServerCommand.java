@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs what a data directory holds. */
+/** The {@code covey server} command, which runs the node in a data directory. */
 @Command(
         name = "server",
         description = {
@@ -46,10 +46,9 @@ final class ServerCommand implements Runnable {
         Nodes.runRestartable(directory, () -> ready(directory));
     }
 
-    /** False if the process was told to end before it was given a join string. */
+    /** Serves the setup page; returns false if the process is stopped before it joins. */
     private boolean joined(DataDirectory directory) {
-        // Refuses while another process is about to join there; one that was killed leaves its
-        // lock.
+        // Throws while another process is joining; a killed one only leaves a stale lock file.
         directory.holder().ifPresent(_ -> directory.lock().close());
         AtExit exit = new AtExit(LONGEST_END);
         try {

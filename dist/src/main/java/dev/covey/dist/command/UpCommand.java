@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The main job on one machine. */
+/** The {@code covey up} command, which creates a one-server cluster if needed and runs it. */
 @Command(name = "up", description = "Creates a one-server cluster if needed and runs it.")
 final class UpCommand implements Runnable {
 
@@ -86,7 +86,7 @@ final class UpCommand implements Runnable {
         return masquerade == null ? "www.microsoft.com" : masquerade;
     }
 
-    /** What shapes a cluster at its birth cannot shape the one that is there. */
+    /** Rejects or warns about bootstrap options that cannot change an existing cluster. */
     private void checkCluster(DataDirectory directory, Output output) {
         String there = Nodes.need(directory).clusterName();
         if (name != null && !name.equals(there)) {
@@ -100,7 +100,8 @@ final class UpCommand implements Runnable {
         boolean asked = masquerade != null || inboundPort != null;
         if (asked && !Files.exists(directory.firstSteps())) {
             output.note(
-                    "The first inbound already exists, so --masquerade and --inbound-port have no effect. Use 'covey inbound update'.");
+                    "The first inbound already exists, so --masquerade and --inbound-port have no"
+                            + " effect. Use 'covey inbound update'.");
         }
     }
 
@@ -128,7 +129,8 @@ final class UpCommand implements Runnable {
     }
 
     /**
-     * Shown to a person, who sees it once; without one it stays in its file until the first login.
+     * Returns the password once on a terminal; otherwise the path of the file that holds it until
+     * the first login.
      */
     private static String password(DataDirectory directory) {
         if (Terminal.find().isEmpty()) {

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What {@code covey up} prints once the cluster runs: lines for a person, or one document. */
+/**
+ * Prints the console address, client links and join command after {@code covey up} starts a
+ * cluster.
+ */
 final class Welcome {
 
     private static final int LINK_TRIES = 150;
@@ -32,7 +35,7 @@ final class Welcome {
         this.output = output;
     }
 
-    /** Prints where everything is. {@code password} is how to log in the first time. */
+    /** Prints the summary. {@code password} is the hint for the first login. */
     void print(NodeFile node, String password) {
         said.put("cluster", node.clusterName()).put("node", node.name());
         lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
@@ -127,7 +130,8 @@ final class Welcome {
                 node.certificate()
                         .map(file -> "they do not trust the certificate " + file)
                         .orElse(
-                                "its certificate is the cluster's own; set --tls-cert and --tls-key to fix this");
+                                "its certificate is the cluster's own; set --tls-cert and --tls-key"
+                                        + " to fix this");
         return "Apps accept this link, but not the subscription below: " + why + ".";
     }
 

@@ -1,4 +1,4 @@
-/** The commands that make, run and remove the node on this machine. */
+/** The CLI commands that create, run, recover and remove the node on this machine. */
 @NullMarked
 package dev.covey.dist.command;
 

@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Asks masters how far their copies reach. They prove by the cluster's authority who they are; this
- * machine shows no certificate, because a master that was left outside must get an answer too.
- * Blocks for some seconds at most; safe from any thread.
+ * Asks masters for the epoch and position of their database replicas. They prove by the cluster's
+ * authority who they are; this machine shows no certificate, because a master that was left outside
+ * must get an answer too. Blocks for some seconds at most; safe from any thread.
  */
 public final class Epochs {
 
@@ -36,17 +36,17 @@ public final class Epochs {
     private final NodeIdentity identity;
     private final InstantSource clock;
 
-    /** Asks as a machine that knows the cluster's authority. */
+    /** Creates a client that trusts this identity's CAs. */
     public Epochs(NodeIdentity identity, InstantSource clock) {
         this.identity = identity;
         this.clock = clock;
     }
 
     /**
-     * A master to be asked.
+     * A master to query.
      *
      * @param id its node id
-     * @param doors where its API may be, best first
+     * @param doors its API endpoints, best first
      */
     public record Whom(String id, List<Endpoint> doors) {
         /** Copies the list. */
@@ -54,33 +54,33 @@ public final class Epochs {
             doors = List.copyOf(doors);
         }
 
-        /** As the list of masters on the disk has it. */
+        /** Creates a target from an entry of the stored master list. */
         public static Whom of(KnownMasters.Known master) {
             return new Whom(master.id(), List.of(master.https()));
         }
     }
 
-    /** What came of it. */
+    /** The result of querying one master. */
     public sealed interface Heard {
-        /** Whom. */
+        /** Returns the master's node id. */
         String id();
 
         /**
-         * It answers.
+         * The master responded.
          *
-         * @param staleSeconds since when no majority has confirmed what it has; absent if one has
+         * @param staleSeconds time since a majority last confirmed its data; absent with quorum
          */
         record Answer(String id, Reach reach, OptionalLong staleSeconds) implements Heard {}
 
         /**
-         * It does not.
+         * The master did not respond.
          *
-         * @param why for a person
+         * @param why a human-readable reason
          */
         record Silence(String id, String why) implements Heard {}
     }
 
-    /** Asks all at once; answers come in the same order. */
+    /** Queries all masters in parallel and returns the results in order. */
     public List<Heard> ask(List<Whom> masters) {
         var trust = DatedTrust.ofServers(identity::authorities, clock);
         try (HttpClient client =
@@ -134,7 +134,7 @@ public final class Epochs {
 
     private static CompletableFuture<HttpResponse<byte[]>> get(HttpClient client, Endpoint at) {
         try {
-            // By address: a host name would take the place of the name that the cluster asks for.
+            // Use the IP address: a host name would override the cluster's SNI name.
             String address = InetAddress.getByName(at.host()).getHostAddress();
             URI uri = URI.create("https://" + new Endpoint(address, at.port()) + "/v1/epoch");
             return client.sendAsync(

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Gets the contents of images from masters, part by part. Blocks; safe from any thread. */
+/** Downloads images from masters in chunks. Blocks; safe from any thread. */
 public record ImageContents(KnownMasters masters, Blobs blobs) {
 
     private static final Duration PART_WITHIN = Duration.ofMinutes(2);
@@ -22,9 +22,9 @@ public record ImageContents(KnownMasters masters, Blobs blobs) {
     private static final int UNKNOWN = 404;
 
     /**
-     * Gets all that is missing of a content, from the first master that has it.
+     * Downloads the missing part of an image from the first master that has it.
      *
-     * @throws IOException if none gives it: why, for people
+     * @throws IOException with a human-readable reason if no master provides it
      */
     public void fetch(String digest, long bytes) throws IOException, InterruptedException {
         List<String> why = new ArrayList<>();
@@ -62,7 +62,7 @@ public record ImageContents(KnownMasters masters, Blobs blobs) {
         return true;
     }
 
-    /** With a bound for the body, too: the client's own time-out ends with the headers. */
+    /** Downloads one chunk with a timeout that, unlike the client's own, also covers the body. */
     private static HttpResponse<byte[]> part(HttpClient client, URI from)
             throws IOException, InterruptedException {
         var asked =

@@ -28,7 +28,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The masters in the list on this node's disk, and HTTPS to them. Blocks; for one thread. */
+/**
+ * Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks;
+ * not thread-safe.
+ */
 public final class KnownMasters {
 
     private static final int LARGEST_LIST = 1 << 20;
@@ -46,14 +49,14 @@ public final class KnownMasters {
     }
 
     /**
-     * One of them.
+     * A master in the list.
      *
-     * @param https where its API is
-     * @param agents where agents dial it, best link first
+     * @param https its API endpoint
+     * @param agents its agent endpoints, best link first
      */
     public record Known(String id, Endpoint https, List<Endpoint> agents) {}
 
-    /** All of them, the one that was active when the list was written first. */
+    /** Returns all masters, starting with the last known active one. */
     public List<Known> all() {
         return SecretFile.readText(directory.masters(), LARGEST_LIST)
                 .map(MastersList::parse)
@@ -79,10 +82,10 @@ public final class KnownMasters {
     }
 
     /**
-     * Takes all of them to be behind one address now. Whoever is there must still prove to be one
-     * of them; its own list, which is newer, takes the place of this one.
+     * Points all stored masters at one new address. The server there must still authenticate as one
+     * of them, and its newer list then replaces this one.
      *
-     * @param agents the port for agents
+     * @param agents the agent endpoint
      */
     public void moved(Endpoint agents) {
         String text =
@@ -105,7 +108,7 @@ public final class KnownMasters {
                                 .formatted(file)));
     }
 
-    /** Who this node is, by its disk. */
+    /** Loads this node's key and certificates from disk. */
     public NodeIdentity identity() {
         return new IdentityDirectory(directory.pki())
                 .load()
@@ -116,7 +119,9 @@ public final class KnownMasters {
                                                 "identity_missing",
                                                 "Expected the node's key and certificate in %s, but"
                                                                 .formatted(directory.pki())
-                                                        + " they are missing. Restore the directory, or join this machine again.")));
+                                                        + " they are missing. Restore the"
+                                                        + " directory, or join this machine"
+                                                        + " again.")));
     }
 
     /** Sends a request without a body to one master, under this node's certificate. */
@@ -135,7 +140,7 @@ public final class KnownMasters {
         }
     }
 
-    /** A client that shows this node's certificate. */
+    /** Creates a client that presents this node's certificate. */
     HttpClient client() {
         NodeIdentity identity = identity();
         var trust = DatedTrust.ofServers(identity::authorities, clock);
@@ -148,13 +153,16 @@ public final class KnownMasters {
                 .build();
     }
 
-    /** By address: a host name would take the place of the name that the cluster asks for. */
+    /**
+     * Builds the URI from the IP address, because a host name would override the cluster's SNI
+     * name.
+     */
     public static URI uri(Endpoint master, String path) throws IOException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
         return URI.create("https://" + new Endpoint(address, master.port()) + path);
     }
 
-    /** Why a master could not be asked, in words. */
+    /** Describes a connection failure for users. */
     public static String reason(IOException e) {
         return Tls.problem(e)
                 .map(Problem::message)

@@ -17,15 +17,15 @@ public final class Leaving {
 
     private final KnownMasters masters;
 
-    /** Asks these masters, one after another, until one is the active one. */
+    /** Creates a client that tries these masters in turn. */
     public Leaving(KnownMasters masters) {
         this.masters = masters;
     }
 
     /**
-     * Returns when the cluster has let this node go.
+     * Blocks until the cluster has removed this node.
      *
-     * @param forced even if the cluster survives less without this master
+     * @param forced leave even if this reduces fault tolerance
      */
     public void ask(boolean forced) {
         List<String> faults = new ArrayList<>();

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out whether the cluster has gone on without the node of a data directory. Blocks. */
+/** Checks whether a forced recovery has excluded this node. Blocks. */
 public record Parted(DataDirectory directory, InstantSource clock) {
 
-    /** The recovery that left this node outside, by what any master says that answers. */
+    /** Returns the recovery that excluded this node, if a reachable master reports one. */
     public Optional<Reach.Parting> look(String self) {
         return ask(self, new ArrayList<>());
     }
 
-    /** The same; refuses if there was none, or if nobody can tell. */
+    /** Returns the recovery that excluded this node; throws if no master reports one. */
     public Reach.Parting find(String self) {
         List<String> silent = new ArrayList<>();
         return ask(self, silent).orElseThrow(() -> none(silent));
@@ -47,7 +47,9 @@ public record Parted(DataDirectory directory, InstantSource clock) {
                 silent.isEmpty()
                         ? new Problem.Conflict(
                                 "not_left_outside",
-                                "Expected a master that 'covey quorum recover' excluded, but the others know of no such recovery. This master still belongs to its cluster: start it.")
+                                "Expected a master that 'covey quorum recover' excluded, but the"
+                                    + " others know of no such recovery. This master still belongs"
+                                    + " to its cluster: start it.")
                         : new Problem.Unavailable(
                                 "Expected a master to report the state after the recovery, but: %s. Make sure that this machine can reach the master that ran 'covey quorum recover'."
                                         .formatted(why),

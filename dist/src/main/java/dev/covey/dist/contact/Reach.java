@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a master's copy of the database reaches, as it says itself.
+ * The epoch and position that a master reports for its database replica.
  *
  * @param node its node id
  * @param quorum whether a majority confirms what it has
@@ -33,10 +33,10 @@ public record Reach(
     /**
      * A forced recovery.
      *
-     * @param incarnation that it began
-     * @param survivor the node that went on
-     * @param lost the masters that were left outside
-     * @param had what the survivor's log had
+     * @param incarnation the incarnation it started
+     * @param survivor the master that continued
+     * @param lost the excluded masters
+     * @param had the state of the survivor's log
      */
     public record Parting(
             long incarnation, Instant at, String survivor, List<String> lost, Recovery.Had had) {
@@ -47,7 +47,7 @@ public record Reach(
         }
     }
 
-    /** The forced recovery that left a node outside, if there was one. */
+    /** Returns the forced recovery that excluded a node, if any. */
     public Optional<Parting> without(String outside) {
         return recoveries.reversed().stream().filter(r -> r.lost().contains(outside)).findFirst();
     }

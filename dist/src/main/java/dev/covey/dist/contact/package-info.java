@@ -1,6 +1,6 @@
 /**
- * How a command on this machine reaches the masters under the node's own name, without an
- * administrator's token: with the signed list of masters and the certificate on its disk.
+ * Clients that call the masters with the local node's certificate and stored master list instead of
+ * an administrator's token.
  */
 @NullMarked
 package dev.covey.dist.contact;

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The layout of one data directory. Holds no file open except through {@link #lock()}. */
+/**
+ * Locates, creates and erases the files in a node's data directory. Holds no file open except
+ * through {@link #lock()}.
+ */
 public final class DataDirectory {
 
     /** The format that this version reads and writes. */
@@ -75,7 +78,7 @@ public final class DataDirectory {
         return root.resolve("masters.json");
     }
 
-    /** How root on this machine reaches the API without logging in; written by a running master. */
+    /** The file in which a running master publishes API credentials for local root. */
     public Path local() {
         return root.resolve("run").resolve("local.json");
     }
@@ -85,7 +88,7 @@ public final class DataDirectory {
         return root.resolve("run").resolve("api.sock");
     }
 
-    /** The Unix socket on which every running node tells how it is. */
+    /** The Unix socket on which a running node reports its health. */
     public Path healthSocket() {
         return root.resolve("run").resolve("node.sock");
     }
@@ -95,7 +98,7 @@ public final class DataDirectory {
         return root.resolve("joined-with");
     }
 
-    /** Holds the number of the process that runs the node once that can do its work. */
+    /** The file that holds the node's process id once it is ready. */
     public Path ready() {
         return root.resolve("run").resolve("ready");
     }
@@ -105,7 +108,7 @@ public final class DataDirectory {
         return root.resolve("admin-password");
     }
 
-    /** Is there until what a new cluster needs to be of use was made. */
+    /** A marker file that exists until the default route, inbound and user are created. */
     public Path firstSteps() {
         return root.resolve("first-steps");
     }
@@ -115,7 +118,7 @@ public final class DataDirectory {
         return root.resolve("log");
     }
 
-    /** The nodes of other clusters that run beside the one that lives here. */
+    /** Returns the directories of this machine's witnesses for other clusters. */
     public List<DataDirectory> others() {
         Path all = root.resolve(OTHERS);
         return io(
@@ -133,17 +136,17 @@ public final class DataDirectory {
                 });
     }
 
-    /** The directory of one of them, which need not exist yet. */
+    /** Returns the directory of one such witness; it need not exist. */
     public DataDirectory other(String name) {
         return new DataDirectory(root.resolve(OTHERS).resolve(name));
     }
 
-    /** True if a node lives here. */
+    /** Returns whether the directory holds a node. */
     public boolean inUse() {
         return Files.exists(root.resolve("node.json"), LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** True if a join was begun here and has not ended: the key is here, perhaps more. */
+    /** Returns whether the directory holds an unfinished join. */
     public boolean unfinished() {
         return Files.exists(joining(), LinkOption.NOFOLLOW_LINKS) && !inUse();
     }
@@ -153,8 +156,8 @@ public final class DataDirectory {
     }
 
     /**
-     * Takes an empty directory, or one of a join that has not ended, for a join. Whatever happens
-     * until {@link #write}, {@link #unfinished} is true after it.
+     * Locks an empty or partly joined directory for a join. {@link #unfinished} is true from now
+     * until {@link #write}.
      */
     public DirectoryLock begin() {
         io("create the data directory", () -> Files.createDirectories(root));
@@ -173,7 +176,7 @@ public final class DataDirectory {
     }
 
     /**
-     * Refuses unless the directory is empty or not there, so that undoing never erases others'
+     * Fails unless the directory is empty or absent, so that a rollback never erases unrelated
      * files.
      */
     public void checkEmpty() {
@@ -215,7 +218,7 @@ public final class DataDirectory {
                 });
     }
 
-    /** Makes the directory and its parts, readable by the owner only. */
+    /** Creates the directory tree, readable only by its owner. */
     public void prepare() {
         io(
                 "create the data directory",
@@ -259,7 +262,7 @@ public final class DataDirectory {
         }
     }
 
-    /** The node that lives here, if there is one. */
+    /** Reads {@code node.json}, if it exists. */
     public Optional<NodeFile> node() {
         if (!inUse()) {
             return Optional.empty();
@@ -269,18 +272,18 @@ public final class DataDirectory {
         return Optional.of(Json.read(json, NodeFile.class));
     }
 
-    /** Says which node lives here. */
+    /** Writes {@code node.json} and marks the join as finished. */
     public void write(NodeFile node) {
         SecretFile.write(root.resolve("node.json"), Json.text(node) + "\n");
         SecretFile.delete(joining());
     }
 
-    /** Takes the directory for this process; another that holds it is named. */
+    /** Locks the directory, or fails with the id of the process that holds it. */
     public DirectoryLock lock() {
         return DirectoryLock.take(root.resolve("lock"));
     }
 
-    /** True while the process that holds the directory can do its work. */
+    /** Returns whether the node is running and ready. */
     public boolean isReady() {
         Optional<String> ready =
                 io(
@@ -296,7 +299,7 @@ public final class DataDirectory {
         return ready.isPresent() && ready.equals(holder());
     }
 
-    /** The number of the process that holds the directory, if one does. */
+    /** Returns the id of the process that holds the lock, if any. */
     public Optional<String> holder() {
         return DirectoryLock.holder(root.resolve("lock"));
     }
@@ -325,7 +328,7 @@ public final class DataDirectory {
         }
     }
 
-    /** Deletes what only masters have beside their keys: the database, and the way to the API. */
+    /** Deletes a master's database, packages and local API credentials, but not its keys. */
     public void eraseMaster() {
         stopDatabase();
         erase(store());
@@ -335,7 +338,7 @@ public final class DataDirectory {
         io("create the data directory", () -> Files.createDirectories(store(), OWNER_ONLY));
     }
 
-    /** Deletes all that is here. For a directory that was just made and whose making failed. */
+    /** Stops the daemons and deletes the whole directory. */
     public void erase() {
         stopDaemons();
         erase(root);

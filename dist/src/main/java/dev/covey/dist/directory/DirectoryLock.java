@@ -45,7 +45,8 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     private static ProblemException failed(Path file, IOException e) {
-        String why = e instanceof AccessDeniedException ? "permission was denied" : "" + e.getMessage();
+        String why =
+                e instanceof AccessDeniedException ? "permission was denied" : "" + e.getMessage();
         return new ProblemException(
                 new Problem.Failed(
                         "data_directory",

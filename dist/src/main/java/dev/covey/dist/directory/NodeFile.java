@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which node a data directory belongs to, as {@code node.json}: what it needs to start with no
- * master in sight. Roles, name, zone and public address are what it was last told on this machine;
- * the cluster may know better.
+ * The contents of {@code node.json}: the identity and settings that a node needs to start without a
+ * master. Roles, name, zone and public address may lag behind the cluster's.
  *
  * @param listen address to listen on, such as {@code 0.0.0.0}
- * @param certificate PEM file for the console's port; absent for one of the cluster's own
+ * @param certificate PEM file for the console's port; absent to use one from the cluster CA
  * @param founder true until the node that creates a cluster has written the first rows
  */
 public record NodeFile(
@@ -65,13 +64,13 @@ public record NodeFile(
         return roles.contains(Role.WORKER);
     }
 
-    /** Where one of its ports is reached from its own machine: loopback if it listens there. */
+    /** Returns the local endpoint of one of the node's ports, on loopback if possible. */
     public Endpoint within(int port) {
         boolean all = listen.equals("0.0.0.0") || listen.equals("::");
         return new Endpoint(all ? "127.0.0.1" : listen, port);
     }
 
-    /** The same node, listening at another address and showing another certificate, or none. */
+    /** Returns a copy with a different listen address and console certificate. */
     public NodeFile with(
             String otherListen, Optional<String> otherCertificate, Optional<String> otherKey) {
         return new NodeFile(
@@ -91,8 +90,8 @@ public record NodeFile(
     }
 
     /**
-     * The same node with other roles. Whatever it founded, it joins the group of masters like any
-     * other if it is to be one again.
+     * Returns a copy with different roles. Clears {@code founder}, so that the node never
+     * bootstraps again.
      */
     public NodeFile with(Set<Role> otherRoles) {
         return new NodeFile(
@@ -111,7 +110,7 @@ public record NodeFile(
                 false);
     }
 
-    /** The same node by another name, in another zone, dialled at another address. */
+    /** Returns a copy with a different name, zone and public address. */
     public NodeFile with(String otherName, String otherZone, String otherAddress) {
         return new NodeFile(
                 clusterId,

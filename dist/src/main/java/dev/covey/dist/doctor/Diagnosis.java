@@ -11,7 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The conclusions from one observation. All status commands print from it, so they agree. */
+/**
+ * The health of the cluster, derived from one {@link Observation}. All status commands print from
+ * it, so they agree.
+ */
 final class Diagnosis {
 
     private final Observation seen;
@@ -78,7 +81,7 @@ final class Diagnosis {
         return status;
     }
 
-    /** A master that is not active does not know who is there; the probes do. */
+    /** Fills in reachability from the probes, because only the active master tracks it. */
     private void correctMasters(ObjectNode masters) {
         boolean present = quorum.state() == QuorumVerdict.State.PRESENT;
         if (present && !seen.hasQuorum()) {

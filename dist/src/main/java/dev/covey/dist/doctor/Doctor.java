@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Adds slower-moving checks to the diagnosis of the status commands. Blocks; for one thread. */
+/**
+ * Runs the checks of {@code covey doctor}: the status diagnosis plus clock, certificate and VPN
+ * core checks. Blocks; not thread-safe.
+ */
 public final class Doctor {
 
     private final DataDirectory directory;
@@ -34,7 +37,7 @@ public final class Doctor {
         this.timeout = timeout;
     }
 
-    /** What every check has found. */
+    /** Runs all checks and returns their findings. */
     public List<Finding> examine() {
         Optional<NodeFile> node = directory.node();
         if (node.isEmpty()) {
@@ -91,7 +94,9 @@ public final class Doctor {
                                                         .formatted(
                                                                 parting.incarnation(),
                                                                 parting.at().truncatedTo(SECONDS)),
-                                                "'covey quorum diverged' lists the changes that exist only here. Then run 'covey leave --yes' and join again."));
+                                                "'covey quorum diverged' lists the changes that"
+                                                        + " exist only here. Then run 'covey leave"
+                                                        + " --yes' and join again."));
     }
 
     private static List<Finding> cluster(JsonNode status) {
@@ -158,7 +163,8 @@ public final class Doctor {
             return Finding.bad(
                     "certificate",
                     "valid from %s to %s, but the clock says %s".formatted(from, until, now),
-                    "Correct the clock if it is wrong. Otherwise start the node: it renews the certificate once it reaches a master.");
+                    "Correct the clock if it is wrong. Otherwise start the node: it renews the"
+                            + " certificate once it reaches a master.");
         }
         Duration life = Duration.between(from, until);
         return Duration.between(now, until).compareTo(life.dividedBy(10)) < 0

@@ -4,13 +4,13 @@ import dev.covey.model.HostAlert;
 import java.util.Locale;
 
 /**
- * What one check has found.
+ * The result of one check of {@code covey doctor}.
  *
  * @param remedy what to do; empty when nothing is wrong
  */
 public record Finding(String check, Verdict verdict, String found, String remedy) {
 
-    /** How bad it is. */
+    /** The severity of a finding. */
     public enum Verdict {
         /** Nothing to do. */
         OK,
@@ -19,7 +19,7 @@ public record Finding(String check, Verdict verdict, String found, String remedy
         /** The node cannot do its work, or soon cannot. */
         BAD;
 
-        /** The word that people and programs read. */
+        /** Returns the lower-case name used in output. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

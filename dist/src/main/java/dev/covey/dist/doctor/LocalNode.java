@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What a command finds on its own machine.
+ * The state of the node on the machine where a status command runs.
  *
  * @param running whether a process holds the data directory
  * @param hung whether that process has a health socket and does not answer on it

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Judges this machine's process, disk, addresses and session. */
+/** Checks this machine's process, disk, addresses and agent session for the status commands. */
 record NodeChecks(Observation seen) {
 
     List<Finding> findings() {
@@ -97,7 +97,10 @@ record NodeChecks(Observation seen) {
                         .toList();
     }
 
-    /** Whether this machine has lost an address. One that others reach it at is translated. */
+    /**
+     * Returns whether this machine has lost an address. A reachable address is assumed to be behind
+     * NAT.
+     */
     private boolean isGone(String host) {
         return seen.self().lacks().test(host)
                 && seen.probesOf(seen.self().id())

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Everything that one look at the cluster has found.
+ * The replies and port probes that a status command has collected.
  *
  * @param replies of the masters that this node knows, by node id
  * @param probes the ports that this machine and the answering masters tried, by who tried them

@@ -25,7 +25,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks all masters and tries all their ports in parallel. For one thread and one use. */
+/**
+ * Queries all masters and probes their ports in parallel for the status commands. Single-use; not
+ * thread-safe.
+ */
 final class Observer {
 
     private final DataDirectory directory;

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a node's process knows of itself. It holds no secret.
+ * The health that a running node reports to local commands. It holds no secret.
  *
  * @param master the id of the master that confirms its heartbeats; empty if none does
  * @param disconnected why its last session ended

@@ -53,8 +53,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What every node runs: a session with the active master and, on a worker, what it is told to
- * serve.
+ * Wires up and runs a node's agent: the session with the active master and the workload
+ * reconcilers.
  */
 final class AgentPart implements AutoCloseable {
 
@@ -120,8 +120,8 @@ final class AgentPart implements AutoCloseable {
         session = new Session(links, book, parts, why -> end.accept(removed(why)));
         monitor(report, mastership);
         Worker worker = new Worker(desired, log, driver, time, report);
-        // Closed from the last to the first: when nothing else calls the driver any more, it is
-        // read for the last time, so that a planned stop loses nothing.
+        // Closed in reverse order: the meter takes a final reading once nothing else uses the
+        // driver, so a planned stop loses no usage.
         closing.add(() -> driver.stop(coreOnClose));
         closing.add(() -> meter.finish(coreOnClose == VpnDriver.Core.ENDS));
         Loop talking = loop("session", session);
@@ -162,7 +162,7 @@ final class AgentPart implements AutoCloseable {
                 host.alerts());
     }
 
-    /** Somebody waits for what it does next. */
+    /** Wakes the container loop on changes that a user may be waiting for. */
     private void wake(Loop keeping, Desired desired, Restarts restarts) {
         desired.onChange(keeping::wake);
         restarts.onAsked(keeping::wake);
@@ -174,7 +174,7 @@ final class AgentPart implements AutoCloseable {
         return new Attendant(console, restarts, new ImageMaker(console, passing), around.tasks());
     }
 
-    /** What needs nothing but the desired state. */
+    /** Creates the loops that depend only on the desired state. */
     private List<Loop> others(Desired desired, Names names, Report report) {
         List<Loop> others =
                 List.of(
@@ -268,8 +268,8 @@ final class AgentPart implements AutoCloseable {
     }
 
     /**
-     * The agent dials the master beside it, if it is or becomes one, by loopback or by the one
-     * listening address.
+     * Returns the address at which the agent reaches a master on the same node: loopback, or the
+     * single listen address.
      */
     private MasterBook.Own own() {
         NodeFile node = around.node();
@@ -285,8 +285,8 @@ final class AgentPart implements AutoCloseable {
     }
 
     /**
-     * True once a master takes this node's heartbeats; a worker that was told before what to serve
-     * is ready without.
+     * Returns true once a master accepts this node's heartbeats, or the worker serves its saved
+     * assignments.
      */
     boolean ready() {
         return session.standing().live() || (serves() && session.duplicate().isEmpty());
@@ -306,7 +306,7 @@ final class AgentPart implements AutoCloseable {
         return "no master takes its heartbeats: " + session.standing().why();
     }
 
-    /** The master that takes its heartbeats; empty if none does. */
+    /** Returns the master that accepts this node's heartbeats, or an empty string. */
     String master() {
         return session.standing().live() ? session.standing().master() : "";
     }
@@ -316,7 +316,7 @@ final class AgentPart implements AutoCloseable {
         return driver.read().isPresent();
     }
 
-    /** The node's live figures. */
+    /** Returns the node's current metrics. */
     Metrics metrics() {
         return live.metrics();
     }

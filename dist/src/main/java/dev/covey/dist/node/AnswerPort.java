@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Port 80 of this master, where ACME services test whose its name is (RFC 8555, 8.3). It is open as
- * long as the cluster's certificate comes from one, and has nothing else. Safe from any thread.
+ * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open as long as the cluster's
+ * certificate comes from one, and has nothing else. Safe from any thread.
  */
 final class AnswerPort implements AutoCloseable {
 
@@ -29,7 +29,7 @@ final class AnswerPort implements AutoCloseable {
     static final int HTTP = 80;
     private static final List<String> PLACE = List.of(".well-known", "acme-challenge");
 
-    /** Services come from a few places at once. */
+    /** ACME services validate from several locations at once. */
     static final Bounds BOUNDS =
             new Bounds(
                     64,
@@ -49,7 +49,7 @@ final class AnswerPort implements AutoCloseable {
         this.reader = reader;
     }
 
-    /** Opens or closes it as the settings say by now. */
+    /** Opens or closes the port to match the cluster's ACME settings. */
     synchronized void look() {
         boolean wanted =
                 reader.local().list(Type.OWN_CLUSTER).stream()
@@ -91,7 +91,7 @@ final class AnswerPort implements AutoCloseable {
                 .orElseGet(() -> text(404, "There is nothing here.\n"));
     }
 
-    /** Services ask at once, when a standby may not have heard of it yet. */
+    /** Falls back to a fresh read, because a standby may not have replicated the token yet. */
     private Optional<String> known(String token) {
         return in(reader.local(), token).or(() -> reader.fresh().flatMap(now -> in(now, token)));
     }

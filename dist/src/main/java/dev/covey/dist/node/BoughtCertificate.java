@@ -13,13 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that was given for the port of console and API, read again when its files change:
- * whoever renews it has nothing to tell Covey. While it cannot be read, what was shown before is
- * shown on; at first that is the cluster's own. Safe from any thread.
+ * The certificate from {@code --tls-cert}, reloaded when its files change. While it cannot be read,
+ * what was shown before is shown on; at first that is the cluster's own. Safe from any thread.
  */
 final class BoughtCertificate {
 
-    /** How often its files are looked at. */
+    /** How often the files are checked for changes. */
     static final Duration LOOK = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(BoughtCertificate.class);
@@ -39,7 +38,7 @@ final class BoughtCertificate {
         look();
     }
 
-    /** The one that this node was given, if it was given one; {@code own} stands in for it. */
+    /** Returns the node's configured certificate, if any; {@code own} is the fallback. */
     static Optional<BoughtCertificate> of(NodeFile node, LiveCredentials own) {
         return node.certificate()
                 .flatMap(
@@ -53,12 +52,12 @@ final class BoughtCertificate {
                                                                 own)));
     }
 
-    /** What is shown to everybody who does not ask for the cluster's own. */
+    /** Returns the certificate for clients that do not request the cluster's internal one. */
     LiveCredentials shown() {
         return shown;
     }
 
-    /** Reads the files if they changed since the last look. */
+    /** Reloads the files if they have changed. */
     synchronized void look() {
         if (!loaded) {
             shown.swap(own.current());
@@ -73,7 +72,8 @@ final class BoughtCertificate {
             loaded = true;
             LOG.info("The certificate {} is shown to clients from now on.", certificate);
         } catch (ProblemException e) {
-            // Often a moment between the writing of two files; the next change is looked at.
+            // Often only one of the two files has been written yet; the next change triggers a
+            // retry.
             LOG.error(
                     "{} {} is shown meanwhile.",
                     e.getMessage(),

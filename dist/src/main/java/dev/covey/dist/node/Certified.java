@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The node's certificates as its agent sees them. Safe from any thread. */
+/** Gives the agent access to the node's certificates. Safe from any thread. */
 final class Certified implements Certificates {
 
     private final Surroundings around;
@@ -23,7 +23,7 @@ final class Certified implements Certificates {
     private volatile String replaced = "";
     private volatile Told last = new Told(null, List.of(), Held.getDefaultInstance());
 
-    /** What was made into a message last: it is asked for all the time and changes once a day. */
+    /** The cached message, which is read constantly and changes about once a day. */
     private record Told(
             @Nullable NodeIdentity identity, List<X509Certificate> console, Held message) {}
 
@@ -93,7 +93,7 @@ final class Certified implements Certificates {
         return before.message();
     }
 
-    /** Masters tell of the authorities, too: they are the same for all. */
+    /** Only masters also report the CA certificates, which are the same on all nodes. */
     private static Held message(NodeIdentity identity, List<X509Certificate> console) {
         List<X509Certificate> believed = identity.authorities().certificates();
         List<byte[]> certificates =

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Has this master issue by the authority that the cluster has chosen: its key comes with the
+ * Switches this master to the CA that the cluster currently issues from, using the key in the
  * database. Safe from any thread.
  */
 final class ChosenAuthority {
@@ -24,7 +24,7 @@ final class ChosenAuthority {
     private final Seals seals;
     private volatile Known known = new Known(0, Optional.empty(), Optional.empty());
 
-    /** What a revision of the row says; read once, for every handshake asks. */
+    /** One decoded revision of the trust row, cached because every handshake needs it. */
     private record Known(
             long revision, Optional<Authorities> believed, Optional<Authorities> everBelieved) {}
 
@@ -34,25 +34,25 @@ final class ChosenAuthority {
         this.seals = seals;
     }
 
-    /** The keys of a master, with the authority that issues now. */
+    /** Returns the master keys with the current issuing CA. */
     MasterKeys keys() {
         look();
         return identity.masterKeys();
     }
 
-    /** The authorities that the cluster believes, the issuing one first. */
+    /** Returns the trusted CAs, the issuing one first. */
     Authorities authorities() {
         look();
         return known.believed().orElseGet(identity::authorities);
     }
 
-    /** These and those of before, for agents: dispatch judges them by their pinned keys. */
+    /** Returns current and former CAs, for agents: the dispatcher verifies their pinned keys. */
     Authorities everBelieved() {
         look();
         return known.everBelieved().orElseGet(identity::authorities);
     }
 
-    /** Takes up what has changed. Cheap while nothing has. */
+    /** Applies changes to the trust row; cheap if there are none. */
     void look() {
         Optional<Row> row = store.view().get(ClusterTrust.ROW);
         if (row.map(Row::modRevision).orElse(0L) > known.revision()) {

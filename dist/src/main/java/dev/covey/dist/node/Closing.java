@@ -3,18 +3,18 @@ package dev.covey.dist.node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Closes what has started if the start as a whole fails; the last first. For one thread. */
+/** Closes resources in reverse order, for example when a start fails halfway. For one thread. */
 final class Closing implements AutoCloseable {
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    /** Something that has started. */
+    /** Registers a started component and returns it. */
     <T extends AutoCloseable> T add(T part) {
         started.push(part);
         return part;
     }
 
-    /** The start succeeded: nothing is closed. */
+    /** Keeps all components open after a successful start. */
     void keep() {
         started.clear();
     }
@@ -25,7 +25,8 @@ final class Closing implements AutoCloseable {
             try {
                 started.pop().close();
             } catch (Exception e) {
-                org.slf4j.LoggerFactory.getLogger(Closing.class).warn("failed to close a component", e);
+                org.slf4j.LoggerFactory.getLogger(Closing.class)
+                        .warn("failed to close a component", e);
             }
         }
     }

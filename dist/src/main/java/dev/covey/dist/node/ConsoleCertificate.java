@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The certificate of the cluster's own that a master shows on the port of console and API. It
- * follows the names and addresses that the cluster knows of the node, and those that lead to any
- * master, without a restart. {@link #look} is for one thread.
+ * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the
+ * names and addresses that the cluster knows of the node, and those that lead to any master,
+ * without a restart. {@link #look} is for one thread.
  */
 final class ConsoleCertificate {
 
@@ -31,12 +31,12 @@ final class ConsoleCertificate {
         this.shown = new LiveCredentials(around.identity().server(hosts));
     }
 
-    /** What is shown, swapped when it is made again. */
+    /** Returns the served certificate, which is swapped on renewal. */
     LiveCredentials shown() {
         return shown;
     }
 
-    /** Makes it again if its time, a name in it or its authority has ended; whether it did. */
+    /** Reissues the certificate if it is due or its hosts or CA changed; returns true if it did. */
     boolean look() {
         Set<String> now = hosts();
         boolean due =
@@ -50,7 +50,7 @@ final class ConsoleCertificate {
         return true;
     }
 
-    /** As this machine was last told, and as the cluster knows the node: both may be dialled. */
+    /** Returns the hosts from the local configuration and the database; clients may use either. */
     private Set<String> hosts() {
         Stream<String> told = hosts(around.node().publicAddress(), around.node().links());
         Resources resources = new Resources(store.view());

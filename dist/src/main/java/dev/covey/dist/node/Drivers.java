@@ -8,7 +8,7 @@ import dev.covey.agent.report.Report;
 import dev.covey.dist.program.Core;
 import java.nio.file.Path;
 
-/** Chooses what a node runs its work with. */
+/** Creates the drivers that a node's agent uses. */
 final class Drivers {
 
     private final Surroundings around;
@@ -27,7 +27,7 @@ final class Drivers {
                 around.clock());
     }
 
-    /** The VPN core; where it is missing the driver says so and the rest still runs. */
+    /** Creates the VPN driver. It reports a missing core without stopping the node. */
     VpnDriver vpn() {
         Path home = around.directory().vpnCore();
         Path binary = Core.find().orElse(Path.of("xray"));

@@ -15,9 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the other masters now and then whether one of them has gone on without this one. Masters
- * that were left outside and come back together have a majority of what they know, so nobody else
- * would tell them.
+ * Polls the other masters to detect a recovery that has excluded this one. Masters that were left
+ * outside and come back together have a majority of what they know, so nobody else would tell them.
  */
 final class EpochWatch implements Runnable {
 
@@ -33,7 +32,7 @@ final class EpochWatch implements Runnable {
         this.end = end;
     }
 
-    /** Looks at once and again until the node's tasks end. */
+    /** Checks now and then periodically until the node stops. */
     static void start(Surroundings around, EtcdStore store, Consumer<Problem> end) {
         around.tasks().every(LOOK, new EpochWatch(around, store, end));
     }
@@ -67,14 +66,17 @@ final class EpochWatch implements Runnable {
     }
 
     private static String words(Reach.Parting parting, String survivor) {
-        return ("Expected to be a member of this cluster, but a recovery on master %s began epoch %d at %s without this one. Nothing here was changed. 'covey quorum diverged' lists the changes that only this master has; then run 'covey leave --yes' and join again.")
+        return ("Expected to be a member of this cluster, but a recovery on master %s began epoch"
+                        + " %d at %s without this one. Nothing here was changed. 'covey quorum"
+                        + " diverged' lists the changes that only this master has; then run 'covey"
+                        + " leave --yes' and join again.")
                 .formatted(
                         survivor,
                         parting.incarnation(),
                         parting.at().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** By its name; where this master has not read its database yet, by its address. */
+    /** Returns the survivor's name, or its address if the database is not loaded yet. */
     private String survivor(String node) {
         return new Resources(store.view())
                 .get(Type.NODE, node)

@@ -10,7 +10,7 @@ import dev.covey.runtime.task.Tasks;
 import dev.covey.store.EtcdStore;
 import java.time.Duration;
 
-/** Fills the database of a new cluster, once. Blocks. */
+/** Writes the initial rows into a new cluster's database, once. Blocking. */
 final class Founder {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -26,8 +26,8 @@ final class Founder {
     }
 
     /**
-     * On the node that founds the cluster: waits until the database is filled. From then on the
-     * node is no founder, so that it never replaces a lost database by an empty one.
+     * Initializes the database on the cluster's first node. Then clears the founder flag, so that
+     * the node never replaces a lost database with an empty one.
      */
     void foundOnce() {
         if (!around.node().founder()) {

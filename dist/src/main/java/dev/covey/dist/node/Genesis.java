@@ -24,7 +24,7 @@ final class Genesis {
 
     private Genesis() {}
 
-    /** The transaction that fills an empty store; empty if it is filled already. */
+    /** Returns the transaction that initializes the store, or empty if it is initialized. */
     static Optional<Transaction> of(
             View view, NodeFile node, String keyPin, String passwordHash, Instant now, Ids ids) {
         if (view.get(new Key(Kind.CLUSTER, node.clusterId()).specRow()).isPresent()) {

@@ -28,9 +28,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Who this node is: its keys and certificates on disk, renewed while it runs. A master renews its
- * own, so that a cluster of one that was off for a month comes back by itself. Safe from any
- * thread.
+ * The node's keys and certificates on disk, renewed while it runs. A master renews its own, so that
+ * a cluster of one that was off for a month comes back by itself. Safe from any thread.
  */
 final class Identity {
 
@@ -76,12 +75,12 @@ final class Identity {
         return current;
     }
 
-    /** The authorities that this node believes. */
+    /** Returns the CAs that this node trusts. */
     Authorities authorities() {
         return current.authorities();
     }
 
-    /** What this node shows to members; swapped when it is renewed. */
+    /** Returns the credentials presented to other nodes, which are swapped on renewal. */
     LiveCredentials member() {
         return member;
     }
@@ -93,7 +92,9 @@ final class Identity {
                         new ProblemException(
                                 new Problem.Failed(
                                         "master_keys_missing",
-                                        "Expected the master keys in this data directory, but they are missing. Join this machine again as a master.")));
+                                        "Expected the master keys in this data directory, but they"
+                                                + " are missing. Join this machine again as a"
+                                                + " master.")));
     }
 
     /** Whether this node holds the keys that only masters have. */
@@ -101,14 +102,14 @@ final class Identity {
         return masterKeys.isPresent();
     }
 
-    /** Takes the keys of a master, encrypted to this node's key. */
+    /** Stores the master keys, which arrive encrypted to this node's key. */
     synchronized void becomeMaster(byte[] box) {
         MasterKeys keys = MasterKeys.unwrap(box, current.key(), current.authorities());
         masterKeyFiles.store(keys, current.key());
         masterKeys = Optional.of(keys);
     }
 
-    /** Gives up the keys of a master, if it holds them. */
+    /** Erases the master keys, if present. */
     synchronized void forgetMasterKeys() {
         masterKeyFiles.wipe();
         masterKeys = Optional.empty();
@@ -119,12 +120,12 @@ final class Identity {
         return directory.serverKey();
     }
 
-    /** The key that is to take the place of this node's; the same until it has. */
+    /** Returns the replacement key, which stays the same until the rotation completes. */
     P256Key nextKey() {
         return directory.nextKey();
     }
 
-    /** Takes a renewed certificate, which may be for the next key. */
+    /** Installs a renewed certificate, which may be for the replacement key. */
     synchronized void renewed(List<X509Certificate> chain, Authorities authorities) {
         P256Key key =
                 directory
@@ -138,7 +139,7 @@ final class Identity {
         take(current.renewed(key, chain, needed(chain.getFirst(), authorities)));
     }
 
-    /** Believes these authorities, and until it stands on them those that it stands on now. */
+    /** Trusts these CAs, plus any that this node's certificate or master keys still depend on. */
     synchronized void believe(Authorities authorities) {
         told = authorities;
         Authorities all = needed(current.certificate(), authorities);
@@ -147,10 +148,10 @@ final class Identity {
         }
     }
 
-    /** On a master: issues by another authority from now on. */
+    /** Switches a master to another issuing CA. */
     synchronized void issueBy(Authority next) {
         MasterKeys keys = new MasterKeys(next, masterKeys().sealKeys());
-        // In this order, so that the key on the disk is always that of one which is believed.
+        // This order ensures that the key on disk always belongs to a trusted CA.
         take(current.renewed(current.chain(), current.authorities().with(next.certificate())));
         masterKeyFiles.store(keys, current.key());
         masterKeys = Optional.of(keys);
@@ -171,25 +172,25 @@ final class Identity {
         return masterKeys.map(keys -> signed.with(keys.authority().certificate())).orElse(signed);
     }
 
-    /** Whether the certificate is from the authority that issues now. */
+    /** Returns true if the current issuing CA signed the node's certificate. */
     boolean isFromIssuing() {
         return current.certificate()
                 .getIssuerX500Principal()
                 .equals(told.current().getSubjectX500Principal());
     }
 
-    /** On a master: whether a certificate is from the authority by which it issues. */
+    /** Returns true if this master's issuing CA signed the certificate. */
     boolean issued(X509Certificate certificate) {
         X509Certificate authority = masterKeys().authority().certificate();
         return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
     }
 
-    /** What a master shows to clients; empty on others. */
+    /** Returns the certificates that a master serves to clients; empty on other nodes. */
     List<X509Certificate> console() {
         return console;
     }
 
-    /** Says what a master shows to clients. */
+    /** Records the certificates that a master serves to clients. */
     void consoleShows(List<X509Certificate> certificates) {
         if (!certificates.equals(console)) {
             console = List.copyOf(certificates);
@@ -212,9 +213,9 @@ final class Identity {
     }
 
     /**
-     * On a master: a new certificate for the port of console and API; its key stays.
+     * Issues a master's console and API certificate, reusing its key.
      *
-     * @param hosts names and addresses under which it is dialled
+     * @param hosts the names and addresses that clients connect to
      */
     Credentials server(Set<String> hosts) {
         P256Key serverKey = directory.serverKey();

@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The contents of images on this node: on a master all that there are, on a worker those that it is
- * about to use. Safe from any thread.
+ * Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any
+ * thread.
  */
 final class Images implements ImageSupply {
 
     private static final Logger LOG = LoggerFactory.getLogger(Images.class);
 
-    /** What part of a node needs some. */
+    /** A component that needs images. */
     private enum User {
         AGENT,
         MASTER
@@ -53,12 +53,12 @@ final class Images implements ImageSupply {
         this.tasks = tasks;
     }
 
-    /** The files. */
+    /** Returns the store of image files. */
     Blobs blobs() {
         return blobs;
     }
 
-    /** Calls this when one that was asked for has come, or does not come. */
+    /** Sets the callback for when a download succeeds or fails. */
     void onSettled(Runnable runnable) {
         settled = runnable;
     }
@@ -104,7 +104,7 @@ final class Images implements ImageSupply {
             return;
         }
         if (master && !needed.containsKey(User.MASTER)) {
-            return; // this may be the only copy of what the database will name
+            return; // this may be the only copy of an image in the database
         }
         Set<String> all = new HashSet<>();
         needed.values().forEach(all::addAll);
@@ -115,15 +115,15 @@ final class Images implements ImageSupply {
         }
     }
 
-    /** This node is a master: nothing is deleted before it knows what images there are. */
+    /** Marks this node as a master, which deletes nothing until it has the list of images. */
     void claim() {
         master = true;
     }
 
     /**
-     * On a master: has a copy of each image, and of no other.
+     * Downloads missing images to a master and deletes unused ones.
      *
-     * @param resources confirmed: an older state lacks images whose only copy may be here
+     * @param resources a confirmed view; a stale one may omit images whose only copy is here
      */
     void follow(Resources resources) {
         var all = resources.list(Type.IMAGE).stream().map(Resource::spec).toList();
@@ -139,7 +139,7 @@ final class Images implements ImageSupply {
         }
     }
 
-    /** This node is no master any more. */
+    /** Marks this node as no longer a master. */
     void release() {
         master = false;
         needed.remove(User.MASTER);

@@ -10,8 +10,8 @@ import dev.covey.runtime.store.Store;
 import java.util.Optional;
 
 /**
- * The certificate that an ACME service issued for all masters, as the cluster has it. Where there
- * is none, the cluster's own is shown. {@link #look} is for one thread.
+ * Serves the masters' shared ACME certificate from the database, falling back to the cluster's
+ * internal one. {@link #look} is not thread-safe.
  */
 final class IssuedCertificate {
 
@@ -28,12 +28,12 @@ final class IssuedCertificate {
         this.shown = new LiveCredentials(own.current());
     }
 
-    /** What is shown to everybody who does not ask for the cluster's own. */
+    /** Returns the certificate for clients that do not request the cluster's internal one. */
     LiveCredentials shown() {
         return shown;
     }
 
-    /** Follows the cluster. */
+    /** Reloads the certificate if it changed in the database. */
     void look() {
         Optional<PublicCertificate> now = PublicCertificate.of(store.view());
         if (now.isPresent() && !now.equals(read)) {

@@ -6,7 +6,7 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
 import tools.jackson.databind.JsonNode;
 
-/** Join strings for servers that are brought in over SSH, through the node's own API. */
+/** Creates and revokes join strings for servers provisioned over SSH, through the local API. */
 final class JoinStrings implements ConnectJob.Invitation {
 
     private static final String STRINGS = "/v1/clusters/self/join-strings";

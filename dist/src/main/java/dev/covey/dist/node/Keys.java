@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What a master's keys are used for. Safe from any thread. */
+/** The operations that need a master's private keys. Safe from any thread. */
 final class Keys implements Seals, Issuer {
 
     private final Store store;
@@ -50,7 +50,7 @@ final class Keys implements Seals, Issuer {
         this.chosen = new ChosenAuthority(identity, store, this);
     }
 
-    /** As the control plane takes them. */
+    /** Returns the key operations that the control plane needs. */
     Seat.Secrets secrets() {
         return new Seat.Secrets(this::open, this, this::sign);
     }
@@ -60,7 +60,7 @@ final class Keys implements Seals, Issuer {
         return authority().sign(MastersList.HEADING, content);
     }
 
-    /** The authority that issues, and whom the cluster believes. */
+    /** Returns the source of the issuing and trusted CAs. */
     ChosenAuthority chosen() {
         return chosen;
     }
@@ -98,7 +98,7 @@ final class Keys implements Seals, Issuer {
         nextKeys.replaced(node);
     }
 
-    /** Only for a key by which the cluster knows the node: a renewal never changes who it is. */
+    /** Call only with a key pinned for the node: a renewal never changes its identity. */
     private Renewed issue(String node, SigningRequest request, boolean masterKeys) {
         NodeSpec spec = new Resources(store.view()).need(Type.NODE, node).spec();
         CertificateOrder order =

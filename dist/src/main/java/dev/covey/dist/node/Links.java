@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How this node reaches masters. One that has several links is dialled through a {@link Carrier},
- * by the agent and by the masters' group alike, so that a link that dies ends no session and costs
- * no election; one with a single link is dialled as it is. Safe for use by many threads.
+ * Opens this node's connections to masters. One that has several links is dialled through a {@link
+ * Carrier}, by the agent and by the masters' group alike, so that a link that dies ends no session
+ * and costs no election; one with a single link is dialled as it is. Safe for use by many threads.
  */
 final class Links implements Dialer, AutoCloseable {
 
@@ -42,9 +42,9 @@ final class Links implements Dialer, AutoCloseable {
     private static final int LARGEST_LIST = 1 << 20;
 
     /**
-     * How often links are tried, and after what silence another takes over.
+     * The probe interval and failover timeout of links.
      *
-     * @param silence of masters: at most half the shortest time after which they elect
+     * @param silence the timeout; on masters at most half the minimum election timeout
      */
     private record Pace(Duration beat, Duration silence) {
         static final Pace MASTER = new Pace(Duration.ofMillis(50), Duration.ofMillis(150));
@@ -57,7 +57,7 @@ final class Links implements Dialer, AutoCloseable {
     private final Map<String, Carrier> carriers = new ConcurrentHashMap<>();
     private volatile Pace pace = Pace.WORKER;
 
-    /** Follows the list of masters on this node's disk until the node's tasks end. */
+    /** Watches the list of masters on disk until the node stops. */
     Links(Surroundings around) {
         this.around = around;
         this.dialer = new GrpcDialer(this::tls, around.tasks());
@@ -118,12 +118,12 @@ final class Links implements Dialer, AutoCloseable {
         }
     }
 
-    /** Where to dial a door of a master that has this address. */
+    /** Returns the local proxy for a master's service, or else its direct address. */
     Endpoint to(String master, Door door, Endpoint own) {
         return proxy(master, door).orElse(own);
     }
 
-    /** Returns the local port that leads to a door of a master, if that has several links. */
+    /** Returns the local port that forwards to a service of a master with several links. */
     Optional<Endpoint> proxy(String master, Door door) {
         return Optional.ofNullable(carriers.get(master)).flatMap(carrier -> at(carrier, door));
     }
@@ -133,7 +133,7 @@ final class Links implements Dialer, AutoCloseable {
         return dialer.dial(master, to(master, Door.AGENTS, address), listener);
     }
 
-    /** For each connection again; whoever answers must be the node that was dialled. */
+    /** Creates a context for one connection; the peer must be the node that was dialled. */
     private SSLContext tls() {
         return Tls.context(
                 new LiveKeys(around.identity().member()),
@@ -145,7 +145,7 @@ final class Links implements Dialer, AutoCloseable {
                         around.clock()));
     }
 
-    /** How the links do that are watched. */
+    /** Returns the health of the monitored links. */
     List<LinkSight> sights() {
         return carriers.entrySet().stream()
                 .flatMap(

@@ -75,15 +75,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** What a node with the role of a master runs: database, control plane, agents' port, API. */
+/** Wires up and runs a master: database, control plane, agent port and API. */
 final class MasterPart implements MemberPart {
 
     private static final Duration PACK_AFTER = Duration.ofSeconds(30);
 
-    /** Often, for a machine that slept, or whose clock was set, may have run out of date. */
+    /** Short, because a suspend or a clock change can expire the certificate suddenly. */
     private static final Duration RENEWAL_LOOK = Duration.ofMinutes(1);
 
-    /** Who dials a new name or address finds it in the certificate. */
+    /** Short, so that a new name or address is in the certificate before clients use it. */
     private static final Duration NAMES_LOOK = Duration.ofSeconds(2);
 
     private static final Duration IMAGES_LOOK = Duration.ofSeconds(5);
@@ -108,7 +108,7 @@ final class MasterPart implements MemberPart {
     private final OwnAddresses addresses;
     private final ZoneServer zone;
 
-    /** Starts all of it; what has started is closed again when a later part fails. */
+    /** Starts all components; closes the started ones if a later one fails. */
     static MasterPart start(Surroundings around, Links links, Path home) {
         try (Closing closing = new Closing()) {
             MasterPart part = new MasterPart(around, links, home, closing);
@@ -161,7 +161,7 @@ final class MasterPart implements MemberPart {
                 closing.add(
                         new GrpcReception(
                                 at, agentsTls(), control, errands, taken(), around.clock()));
-        // Before anybody can ask: the token of the last start is worth nothing any more.
+        // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(around).write(token);
         Optional<Path> socket = Optional.of(around.directory().apiSocket());
         api = closing.add(new MasterApi(apiPorts(token), listen(), socket));
@@ -224,7 +224,7 @@ final class MasterPart implements MemberPart {
                 addresses);
     }
 
-    /** By which an instance joins that is to be a worker. */
+    /** Returns the join command for an elastic worker. */
     private String line(Resources resources, String id, JoinStringSpec string, String secret) {
         Invitations invitations =
                 new Invitations(
@@ -232,7 +232,7 @@ final class MasterPart implements MemberPart {
         return invitations.line(resources, invitations.text(resources, id, string, secret));
     }
 
-    /** Nobody asks before there is an API. */
+    /** Only called once the API has started, so the control plane exists. */
     private void ask(String node, Errand errand) {
         control.ask(node, errand);
     }
@@ -243,7 +243,7 @@ final class MasterPart implements MemberPart {
                 commands(), store.quorum(), telemetry, around.clock(), Tasks::pause);
     }
 
-    /** Connections that other nodes carry here over several links lead to this node's own ports. */
+    /** Creates the server that forwards multi-link connections to this node's ports. */
     private LinkHost taken() {
         NodeFile node = around.node();
         return new LinkHost(
@@ -344,7 +344,7 @@ final class MasterPart implements MemberPart {
         return MastersList.text(list).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What is shown to who does not ask for the cluster's own certificate. */
+    /** Returns the certificate for clients that do not request the cluster's internal one. */
     private LiveCredentials open() {
         return bought.map(BoughtCertificate::shown).orElse(issued.shown());
     }

@@ -19,19 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this node is a master: as its directory says when it starts, and from then on as the
- * active master says. Becomes one, or a mere worker, while the agent's work goes on. A witness is
- * and stays a member without being a master. {@link #told}, {@link #isCalled} and what ends the
- * database may come from any thread; all else is for one.
+ * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker,
+ * while the agent's work goes on. A witness is and stays a member without being a master. {@link
+ * #told}, {@link #isCalled} and what ends the database may come from any thread; all else is for
+ * one.
  */
 final class Mastership implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mastership.class);
 
-    /** Between attempts to become a master. */
+    /** The delay between attempts to become a master. */
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
-    /** What the active master has said last. */
+    /** The role that the active master last assigned. */
     private enum Calling {
         UNKNOWN,
         MASTER,
@@ -55,9 +55,9 @@ final class Mastership implements AutoCloseable {
     private long notBefore;
 
     /**
-     * Starts what a master or a witness runs if this node is one.
+     * Starts the master or witness components if this node has that role.
      *
-     * @param end is told why the node cannot go on
+     * @param end receives the error that forces the node to stop
      */
     Mastership(Surroundings around, Links links, Path home, Consumer<Problem> end) {
         this.around = around;
@@ -73,7 +73,7 @@ final class Mastership implements AutoCloseable {
         }
     }
 
-    /** The agent runs: where this node is no master it is asked on the master's port. */
+    /** Attaches the running agent and, except on masters, starts the health endpoints. */
     void accompany(AgentPart running) {
         agent = Optional.of(running);
         if (!around.node().master()) {
@@ -81,27 +81,27 @@ final class Mastership implements AutoCloseable {
         }
     }
 
-    /** Says whom to tell, in words for people, what keeps this node from becoming a master. */
+    /** Sets the listener for warnings, such as why this node cannot become a master. */
     void onTrouble(Consumer<List<String>> told) {
         trouble = told;
     }
 
-    /** What the active master says of this node. */
+    /** Records the role that the active master assigned to this node. */
     void told(boolean master, boolean member) {
         Calling other = member ? Calling.MEMBER_STILL : Calling.WORKER;
         calling = master ? Calling.MASTER : other;
     }
 
-    /** Whether this node is to be a master. */
+    /** Returns true if this node should be a master. */
     boolean isCalled() {
         return calling == Calling.MASTER;
     }
 
-    /** Follows what was said. Blocks while a master starts or ends. */
+    /** Applies the assigned role. Blocks while the master components start or stop. */
     void look() {
         reportDamage();
         if (part.isEmpty()) {
-            // Who is a master already has a database, which must never make room for a new one.
+            // A master or witness already has a database, which must never be overwritten.
             boolean becomes = isCalled() && !around.node().mayVote();
             if (becomes && around.identity().holdsMasterKeys() && isDue()) {
                 standUp();
@@ -140,7 +140,7 @@ final class Mastership implements AutoCloseable {
                 throw new ProblemException(
                         new Problem.Conflict("preflight_failed", String.join(" ", faults)));
             }
-            // What is left of an earlier time as a master must not vote.
+            // Data left from an earlier period as a master must not vote.
             around.directory().eraseMaster();
             WorkerHttpsPort.deleteCopies(around);
             become(before.with(roles));
@@ -171,13 +171,13 @@ final class Mastership implements AutoCloseable {
         workerPort = agent.map(running -> new WorkerHttpsPort(around, links, running));
     }
 
-    /** A node that is no master keeps nothing that only masters have. */
+    /** Erases the database and keys that only masters may hold. */
     private void giveUp() {
         around.directory().eraseMaster();
         around.identity().forgetMasterKeys();
     }
 
-    /** The directory says it first, so that a node which is killed meanwhile starts as the same. */
+    /** Persists the role first, so that the node restarts in it after a crash. */
     private void become(NodeFile node) {
         around.directory().write(node);
         around = around.with(node, around.tasks());
@@ -214,7 +214,7 @@ final class Mastership implements AutoCloseable {
         return part.map(MemberPart::store);
     }
 
-    /** Answers no more questions about the agent, which is about to end. */
+    /** Stops the health endpoints. */
     void closeProbes() {
         workerPort.ifPresent(WorkerHttpsPort::close);
         workerPort = Optional.empty();

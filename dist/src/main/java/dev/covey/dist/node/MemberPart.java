@@ -2,7 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.store.EtcdStore;
 
-/** What a member of the group runs: a witness its copy of the database, a master much more. */
+/** The component that a database member runs, whether it is a master or a witness. */
 interface MemberPart extends AutoCloseable {
 
     /** The replicated store. */

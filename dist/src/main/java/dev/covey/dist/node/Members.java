@@ -81,8 +81,8 @@ final class Members implements MemberPolicy {
     }
 
     /**
-     * As for the agents' port: who was removed, or is not known here yet, is let in far enough to
-     * be told so; dispatch refuses it. Only another key than the pinned one is kept out.
+     * Verifies a peer on the agent port, rejecting only a wrong key. Removed and unknown nodes pass
+     * the handshake so that the dispatcher can tell them why they are refused.
      */
     Verdict judgeAgent(Peer peer) {
         return node(peer.name().id()).isPresent() && !pins(peer)

@@ -10,7 +10,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Links clusters that were founded over SSH, through the node's own API. */
+/** Links clusters that were bootstrapped over SSH, through the local API. */
 record NewClusters(OwnApi own) implements BirthJob.Linkage {
 
     @Override

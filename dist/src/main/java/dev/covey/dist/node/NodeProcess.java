@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The parts of one node: on a master the management, on every node an agent. */
+/** Starts, monitors and stops a node's components: the agent and, on masters, the control plane. */
 final class NodeProcess implements RunningNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
-    /** How long a start may take before its reason for waiting is told, again and again. */
+    /** How often a starting node logs why it is not ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Surroundings around;
@@ -62,7 +62,7 @@ final class NodeProcess implements RunningNode {
         agent.stopCoreOnClose();
     }
 
-    /** The node cannot go on. */
+    /** Stops the node with a fatal error. */
     private void end(Problem why) {
         ended.compareAndSet(null, why);
     }
@@ -85,7 +85,7 @@ final class NodeProcess implements RunningNode {
         }
     }
 
-    /** A master can work once it knows a leader; any node once a master takes its heartbeats. */
+    /** Returns true once the agent is ready and the database, if any, has a leader. */
     private boolean ready() {
         return isLed() && agent.ready();
     }

@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * This machine's addresses, for the virtual IP. Safe from any thread.
+ * Adds, announces and removes the virtual IP on this machine's interfaces. Thread-safe.
  *
- * @param listen where this master listens
+ * @param listen this master's listen address
  */
 record OwnAddresses(String listen) implements HostAddresses {
 

@@ -5,20 +5,20 @@ import dev.covey.cli.client.Target;
 import java.util.Optional;
 
 /**
- * The API of this very node, for what it does on an operation's behalf.
+ * Calls this node's own API on behalf of an operation.
  *
  * @param token as root on this machine has it
  */
 record OwnApi(Surroundings around, String token) {
 
-    /** A client for one thread. */
+    /** Creates a client, which is not thread-safe. */
     Client client() {
         var authorities = around.directory().pki().resolve("authorities.crt");
         String server = new LocalAccess(around).server();
         return new Client(new Target(server, token, Optional.of(authorities)));
     }
 
-    /** Never the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "OwnApi";

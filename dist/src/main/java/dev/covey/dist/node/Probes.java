@@ -34,7 +34,7 @@ final class Probes {
         };
     }
 
-    /** Asked for the active master, which this is not, it is never ready. */
+    /** Always fails with {@code active=true}, since this node is not the active master. */
     private Response ready(Request request) {
         boolean ready = agent.ready();
         boolean wrong = request.target().parameter("active").equals(Optional.of("true"));

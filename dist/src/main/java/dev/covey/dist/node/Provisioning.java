@@ -24,7 +24,7 @@ import dev.covey.runtime.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How new servers come by the program. Safe from any thread. */
+/** Wires up the installation of Covey on new servers. Safe from any thread. */
 final class Provisioning implements Provisioner, PackageSource {
 
     private final Vault vault;
@@ -40,12 +40,12 @@ final class Provisioning implements Provisioner, PackageSource {
         bundle.prepare();
     }
 
-    /** Ends what {@link #prepare} has begun. */
+    /** Cancels the work that {@link #prepare} started. */
     void stop() {
         bundle.stop();
     }
 
-    /** Carries out the operations that bring servers in. */
+    /** Creates the job that adds servers over SSH. */
     ConnectJob job(Store store, ConnectJob.Invitation invitation) {
         return new ConnectJob(
                 new ConnectJob.Ports(
@@ -99,7 +99,7 @@ final class Provisioning implements Provisioner, PackageSource {
         vault.keep(operation, new Login.Password(password));
     }
 
-    /** What was given to log in with. */
+    /** Returns the credentials of pending operations. */
     Vault vault() {
         return vault;
     }

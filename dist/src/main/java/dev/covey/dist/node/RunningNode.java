@@ -8,16 +8,16 @@ import java.util.concurrent.CountDownLatch;
 /** A node that runs in this process. */
 public interface RunningNode extends AutoCloseable {
 
-    /** Starts the parts that the node's roles ask for. */
+    /** Starts the components that the node's roles require. */
     static RunningNode start(DataDirectory directory, NodeFile node, Path home) {
         return new NodeProcess(directory, node, home);
     }
 
     /**
-     * Returns when the latch is open; refuses when the node cannot go on. That nobody is there to
-     * work with is no reason: what it served last it serves.
+     * Runs until the latch opens, or throws on a fatal error. Unreachable masters are not fatal:
+     * the node keeps serving its last assignments.
      *
-     * @param whenReady is called once, when the node can do all its work
+     * @param whenReady called once, when the node is ready
      */
     void serve(Runnable whenReady, CountDownLatch end);
 

@@ -11,7 +11,7 @@ import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
 
 /**
- * Gives backups what only the process of a master has: its keys and all of its database.
+ * Supplies a master's keys and database contents to backups.
  *
  * @param time of the cluster
  */
@@ -27,7 +27,7 @@ record Saving(Surroundings around, EtcdStore store, InstantSource time) {
                         around.ids()::secret));
     }
 
-    /** What is committed now, and perhaps something after it. */
+    /** Returns a snapshot with at least everything committed so far. */
     private Archive contents() {
         NodeFile node = around.node();
         Identity identity = around.identity();

@@ -127,7 +127,7 @@ final class StorePart implements MemberPart {
         return store;
     }
 
-    /** Who is a member. */
+    /** Returns the verifier of cluster membership. */
     Members members() {
         return members;
     }

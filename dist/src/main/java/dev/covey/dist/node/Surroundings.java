@@ -6,7 +6,7 @@ import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
 
-/** What every part of a node is given. */
+/** The directory, identity, clock and threads that all components of a node share. */
 record Surroundings(
         DataDirectory directory,
         NodeFile node,
@@ -16,7 +16,7 @@ record Surroundings(
         Tasks tasks,
         Images images) {
 
-    /** The same for a part that ends before the node does. */
+    /** Returns a copy for a component that may stop before the node does. */
     Surroundings with(NodeFile other, Tasks ofPart) {
         return new Surroundings(directory, other, identity, clock, ids, ofPart, images);
     }

@@ -14,12 +14,12 @@ import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** A certificate that someone else issued for the port of console and API, and its key. */
+/** Validates a certificate and key that the operator provides for the console and API. */
 public final class GivenCertificate {
 
     private GivenCertificate() {}
 
-    /** Faults of the files, as sentences; {@code address} is what users will dial. */
+    /** Returns one message per problem with the files; {@code address} is what users connect to. */
     public static List<String> faults(Path certificate, Path key, String address, Instant now) {
         X509Certificate held;
         try {
@@ -47,7 +47,7 @@ public final class GivenCertificate {
         return faults;
     }
 
-    /** True if apps and browsers, which know nothing of the cluster, take this certificate. */
+    /** Returns true if the default trust store accepts the certificate, as browsers would. */
     public static boolean trusted(Path certificate, Path key) {
         try {
             List<X509Certificate> chain = CertificateFiles.load(certificate, key).chain();

@@ -9,12 +9,14 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.Optional;
 
-/** Finds out how this machine is reached. Sends nothing. */
+/** Detects the address at which other machines reach this one. Sends nothing. */
 public final class OwnAddress {
 
     private OwnAddress() {}
 
-    /** The address of the default route, else of the first interface that is up, else loopback. */
+    /**
+     * Returns the address of the default route, else of the first active interface, else loopback.
+     */
     public static String find() {
         return ofDefaultRoute().or(OwnAddress::ofFirstInterface).orElse("127.0.0.1");
     }
@@ -61,7 +63,7 @@ public final class OwnAddress {
         return IpAddress.is(address) && InetAddress.ofLiteral(address).isAnyLocalAddress();
     }
 
-    /** True if a node that listens on one address cannot be dialled at another; names may fit. */
+    /** Returns true if listening on one IP address rules out the other; host names always pass. */
     public static boolean excludes(String listen, String dialled) {
         return IpAddress.is(listen)
                 && IpAddress.is(dialled)
@@ -74,7 +76,7 @@ public final class OwnAddress {
         try {
             return InetAddress.ofLiteral(address).isLoopbackAddress();
         } catch (IllegalArgumentException e) {
-            return address.equals("localhost"); // RFC 6761; other names cannot be told unasked
+            return address.equals("localhost"); // RFC 6761; other names would need a DNS lookup
         }
     }
 
@@ -87,7 +89,7 @@ public final class OwnAddress {
                     || parsed.isLinkLocalAddress()
                     || uniqueLocal(parsed);
         } catch (IllegalArgumentException e) {
-            return false; // a name: cannot be told without asking
+            return false; // a host name would need a DNS lookup
         }
     }
 

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks of this machine; each returns every fault that it found, as sentences with a remedy. */
+/**
+ * Checks this machine's ports, disk and addresses before a node starts. Each check returns all
+ * problems as messages with a remedy.
+ */
 public final class Preflight {
 
     private static final long LEAST_FREE_BYTES = 300L << 20;
@@ -25,7 +28,7 @@ public final class Preflight {
 
     private Preflight() {}
 
-    /** Faults of the ports that a node with these roles will listen on. */
+    /** Checks the ports that a node with these roles will listen on. */
     public static List<String> ports(String listen, Ports ports, Set<Role> roles) {
         Map<String, Integer> wanted = new LinkedHashMap<>();
         if (roles.contains(Role.MASTER)) {
@@ -50,7 +53,7 @@ public final class Preflight {
         return faults;
     }
 
-    /** True if nothing listens there and this process may. */
+    /** Returns true if this process can bind the port. */
     public static boolean free(String listen, int port) {
         return fault(listen, port).isEmpty();
     }
@@ -69,7 +72,7 @@ public final class Preflight {
         }
     }
 
-    /** Faults of the place where the data directory is or will be. */
+    /** Checks that the data directory's location is writable and has enough free space. */
     public static List<String> disk(Path directory) {
         Path existing = directory.toAbsolutePath();
         while (!Files.exists(existing)) {
@@ -84,13 +87,13 @@ public final class Preflight {
         return room(existing, LEAST_FREE_BYTES);
     }
 
-    /** Faults of the disk under a node that is there already; a database must be able to grow. */
+    /** Checks that an existing node's disk has space for the database to grow. */
     public static List<String> room(Path directory) {
         return room(directory, LEAST_TO_RUN_BYTES);
     }
 
     private static List<String> room(Path existing, long least) {
-        // By statvfs(3); a FileStore asks the table of mounts, which a chroot's root is not in.
+        // Uses statvfs(3): FileStore reads the mount table, which lacks a chroot's root.
         long free = existing.toFile().getUsableSpace();
         return free >= least
                 ? List.of()
@@ -100,7 +103,7 @@ public final class Preflight {
                                 + " choose another --data-dir.");
     }
 
-    /** Faults of addresses that should be this machine's own. */
+    /** Checks that the addresses belong to this machine. */
     public static List<String> addresses(List<String> addresses) {
         List<String> faults = new ArrayList<>();
         for (String address : addresses) {

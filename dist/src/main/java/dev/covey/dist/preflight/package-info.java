@@ -1,4 +1,4 @@
-/** What is looked at before anything is made: ports, addresses, room on the disk. */
+/** Checks ports, addresses and disk space before a node is created. */
 @NullMarked
 package dev.covey.dist.preflight;
 

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where the program lies that speaks the VPN protocols. */
+/** Finds the Xray executable. */
 public final class Core {
 
-    /** Set by whoever starts the program. */
+    /** The environment variable with the path of the Xray executable. */
     private static final String VARIABLE = "COVEY_XRAY";
 
     private Core() {}

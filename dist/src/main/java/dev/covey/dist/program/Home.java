@@ -3,7 +3,7 @@ package dev.covey.dist.program;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the program lies; the launcher says so. */
+/** Finds the directory that Covey is installed in. */
 public final class Home {
 
     private Home() {}
@@ -16,7 +16,7 @@ public final class Home {
     }
 
     /**
-     * The database program; tests without a launcher name it in the property {@code covey.etcd}.
+     * Returns the etcd executable; tests without a launcher set the property {@code covey.etcd}.
      */
     public static Path etcd() {
         return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));

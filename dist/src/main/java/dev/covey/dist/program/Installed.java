@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A program that the installation script, or a master over SSH, put on this machine: a folder for
- * each version, a link beside them to the newest, and a link on the path. Not a checkout, nor what
- * a package of the distribution holds. For one thread.
+ * Finds and removes a Covey installation made by the install script or over SSH. It has a folder
+ * per version, a symlink to the newest and a symlink on the PATH. Checkouts and distribution
+ * packages are not covered. Not thread-safe.
  */
 public final class Installed {
 
@@ -25,9 +25,9 @@ public final class Installed {
     }
 
     /**
-     * The installed program that lies here, if it is one.
+     * Returns the installation at this path, if there is one.
      *
-     * @param home where the program lies; may be a link
+     * @param home the program's directory; may be a symlink
      */
     public static Optional<Installed> at(Path home) throws IOException {
         Path folder = home.toRealPath();
@@ -36,7 +36,7 @@ public final class Installed {
                 : Optional.empty();
     }
 
-    /** True if another process than this one runs from it. */
+    /** Returns true if another process runs from this installation. */
     public boolean runs() throws IOException {
         return runsFrom(folder);
     }
@@ -75,7 +75,7 @@ public final class Installed {
         String self = String.valueOf(ProcessHandle.current().pid());
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
-                    // Beside the numbers there are links to who looks.
+                    // Skips /proc/self and other entries that are not process ids.
                     .filter(process -> name(process).matches("[0-9]+"))
                     .filter(process -> !name(process).equals(self))
                     .anyMatch(process -> runs(process, folder));
@@ -90,7 +90,7 @@ public final class Installed {
         try {
             return Files.readString(process.resolve("cmdline")).startsWith(folder + "/runtime/");
         } catch (IOException e) {
-            return false; // no process, or one that has ended
+            return false; // not a process, or it has exited
         }
     }
 

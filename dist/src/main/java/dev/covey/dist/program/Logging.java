@@ -19,14 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * Sends the log to standard error, where a person or systemd's journal reads it, or to a file.
- * Found by the library itself. Not a file of XML: to read one costs every start a tenth of a second
- * and megabytes of classes.
+ * Configures Logback to log to standard error or to a file. Logback discovers this class itself. An
+ * XML configuration would add 100 ms and megabytes of classes to every start.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
 
-    /** The least level of what is told; {@code WARN} unless this property says otherwise. */
+    /** The system property for the minimum log level; defaults to {@code WARN}. */
     public static final String LEVEL = "covey.log";
 
     /** Environment: the file to log to. */
@@ -38,7 +37,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     private static final String PATTERN =
             "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %msg%n%rEx{12}";
 
-    /** Libraries that tell at length what is of no concern to those who run the program. */
+    /** Libraries whose verbose logs are of no use to operators. */
     private static final List<String> TALKATIVE =
             List.of("org.eclipse.jetty", "org.apache.sshd", "io.grpc");
 
@@ -56,8 +55,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getProperty(LEVEL), Level.WARN));
         root.addAppender(appender);
-        // What the Java runtime's own loggers are told comes here too, or it would pass by all
-        // this.
+        // Routes java.util.logging through this configuration too.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         TALKATIVE.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
@@ -70,7 +68,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return appender;
     }
 
-    /** A file with a bound, for where nothing keeps what a program prints. */
+    /** Creates a size-limited rolling file appender for machines without a journal. */
     private static OutputStreamAppender<ILoggingEvent> file(String name, LoggerContext context) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);

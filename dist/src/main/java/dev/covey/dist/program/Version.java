@@ -2,12 +2,12 @@ package dev.covey.dist.program;
 
 import java.util.Optional;
 
-/** Which version of Covey this is. */
+/** Provides the version of this Covey build. */
 public final class Version {
 
     private Version() {}
 
-    /** Such as {@code 0.1.0}; {@code development} where nothing was packaged. */
+    /** Returns a version such as {@code 0.1.0}, or {@code development} for an unpackaged build. */
     public static String text() {
         return Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
                 .map(v -> v.replace("-SNAPSHOT", ""))

@@ -1,4 +1,4 @@
-/** What the program knows of itself: its version, and where it lies. */
+/** The program's version, location and logging setup. */
 @NullMarked
 package dev.covey.dist.program;
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Another member of the masters' group, by this master's copy of the database.
+ * Another database member, as seen by the master that plans a recovery.
  *
  * @param doors where its API may be, best first
  * @param inbounds how many inbounds go with it
@@ -31,7 +31,7 @@ record Candidate(String id, String name, List<Endpoint> doors, int inbounds) {
         return new Whom(id, doors);
     }
 
-    /** All but one node, as the database has them. */
+    /** Returns the other masters and witnesses from the database. */
     static List<Candidate> of(Resources resources, String self) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> !node.id().equals(self) && isMember(node))
@@ -49,7 +49,7 @@ record Candidate(String id, String name, List<Endpoint> doors, int inbounds) {
         return node.spec().mayVote();
     }
 
-    /** All but one node, as the API shows them. */
+    /** Returns the other masters and witnesses from API responses. */
     static List<Candidate> of(JsonNode nodes, JsonNode inbounds, String self) {
         Map<String, Integer> counts = new HashMap<>();
         inbounds.path("items")

@@ -19,12 +19,12 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * A copy of the stopped directory of a cluster's only master, which has all that a backup has. What
- * one of several masters has may lack what the others answered: recovering is for those.
+ * Reads a copy of a stopped single-master data directory as a backup. One of several masters may
+ * lack acknowledged writes, so its directory needs quorum recovery instead.
  */
 public record CopiedDirectory(DataDirectory copy) {
 
-    /** What it holds; the copy stays as it is. */
+    /** Returns the contents without changing the copy. */
     public Archive read() {
         NodeFile node =
                 copy.node()

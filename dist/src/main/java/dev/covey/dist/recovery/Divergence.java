@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The changes that a lost master has beyond what the survivor of a recovery had.
+ * The changes that an excluded master has and the survivor of a quorum recovery lacked.
  *
  * @param exact false if deletions may be missing, or if the survivor may have some of the changes
  */

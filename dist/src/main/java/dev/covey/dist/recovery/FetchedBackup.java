@@ -15,19 +15,19 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * A backup's file on this machine. What was fetched from a bucket is deleted at the end; encrypted
- * as it is, it never was a secret.
+ * A local backup file to restore from. A download from a bucket stays encrypted and is deleted on
+ * close.
  *
- * @param name for people
- * @param fetched whether it is only a copy
+ * @param name the display name
+ * @param fetched whether the file is a temporary download
  */
 public record FetchedBackup(Path file, String name, boolean fetched) implements AutoCloseable {
 
     /**
-     * Finds it.
+     * Locates or downloads a backup.
      *
-     * @param from a file, or a directory or bucket that has some: then the newest is taken
-     * @param near where there will be room for it: the data directory, which may not exist yet
+     * @param from a file, or a directory or bucket whose newest backup is used
+     * @param near the data directory, which may not exist yet; downloads are stored beside it
      */
     public static FetchedBackup of(
             String from, Optional<Access> access, Path near, InstantSource clock) {
@@ -70,7 +70,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         }
     }
 
-    /** The next directory above that exists. */
+    /** Returns the closest existing ancestor directory. */
     private static Path there(Path near) {
         Path above = near.toAbsolutePath().getParent();
         while (above != null && !Files.isDirectory(above)) {
@@ -100,7 +100,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            // An encrypted file too many does no harm.
+            // A leftover encrypted file is harmless.
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * What this master has.
+ * The state of this master's database replica, for planning a recovery.
  *
  * @param quorum whether a majority confirms it
  * @param voters the node ids of the members that vote, as far as it knows
@@ -26,7 +26,7 @@ record OwnCopy(
         Optional<Instant> changedAt,
         OptionalLong staleSeconds) {
 
-    /** What a running process reports. */
+    /** Creates the summary from a running master's report. */
     static OwnCopy of(Reach reach, Set<String> voters, OptionalLong staleSeconds) {
         return new OwnCopy(
                 reach.incarnation(),
@@ -37,7 +37,7 @@ record OwnCopy(
                 staleSeconds);
     }
 
-    /** What its disk has. */
+    /** Creates the summary from the database on disk. */
     static OwnCopy of(OfflineStore.Contents disk) {
         View view = new KeySpaceView(disk.keys());
         return new OwnCopy(

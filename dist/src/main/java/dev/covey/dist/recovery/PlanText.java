@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A plan as people and programs read it.
+ * Renders a recovery plan as text or JSON.
  *
  * @param now of this machine's clock
  */
@@ -32,7 +32,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                     Column.at("NO QUORUM FOR", "/staleFor"),
                     Column.at("PLAN", "/plan"));
 
-    /** The whole plan as one document; {@code refusal} is null if it may be done. */
+    /** Returns the plan as JSON; its {@code refusal} is null if the recovery is allowed. */
     public ObjectNode document(Optional<Problem> refusal) {
         ObjectNode document = Json.object();
         document.put("cluster", plan.node().clusterName());
@@ -95,7 +95,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
                 });
     }
 
-    /** Lines that say it all. */
+    /** Returns the plan as lines of text. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(

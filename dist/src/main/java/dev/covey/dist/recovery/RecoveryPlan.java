@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a forced recovery on this master would do, and whether it may.
+ * Describes a forced quorum recovery on this master and decides whether it is allowed.
  *
  * @param node this master
- * @param own what it has
- * @param others the other members, each with what came of asking it
+ * @param own the state of its replica
+ * @param others the other members and their replies
  */
 public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
 
-    /** The option that gives up what another master has. */
+    /** The option that allows discarding changes that only another master has. */
     public static final String ACCEPT = "--accept-loss";
 
     /** Copies the list. */
@@ -26,7 +26,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
         others = List.copyOf(others);
     }
 
-    /** Another member, and what came of asking it. */
+    /** Another member and its reply. */
     record Other(Candidate candidate, Heard heard) {
         Optional<Reach> reach() {
             return heard instanceof Heard.Answer answer
@@ -41,9 +41,9 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
     }
 
     /**
-     * Why it may not be done.
+     * Returns why the recovery is refused, if it is.
      *
-     * @param acceptLoss whether what a master has that answers may be given up
+     * @param acceptLoss whether changes on a reachable master may be discarded
      */
     public Optional<Problem> refusal(boolean acceptLoss) {
         Optional<Problem> never = elsewhere().or(this::quorum);
@@ -58,7 +58,11 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "recovered_elsewhere",
-                                        ("Expected no recovery to have excluded '%s', but master '%s' is in epoch %d already%s. 'covey quorum diverged' lists the changes that only this master has; then run 'covey leave --yes' here and join again.")
+                                        ("Expected no recovery to have excluded '%s', but master"
+                                             + " '%s' is in epoch %d already%s. 'covey quorum"
+                                             + " diverged' lists the changes that only this master"
+                                             + " has; then run 'covey leave --yes' here and join"
+                                             + " again.")
                                                 .formatted(
                                                         node.name(),
                                                         other.candidate().name(),
@@ -82,7 +86,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                     conflict(
                             "quorum_present",
                             "Expected the masters to have lost their quorum, but a majority of them confirms the data on '%s'. No recovery is needed."
-                                            .formatted(node.name())));
+                                    .formatted(node.name())));
         }
         return others.stream()
                 .filter(other -> other.reach().filter(Reach::quorum).isPresent())
@@ -91,7 +95,10 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "quorum_present",
-                                        ("Expected the masters to have lost their quorum, but '%s' has one. Start this master ('systemctl start covey') and check that port %d is open between them; it then catches up automatically.")
+                                        ("Expected the masters to have lost their quorum, but '%s'"
+                                             + " has one. Start this master ('systemctl start"
+                                             + " covey') and check that port %d is open between"
+                                             + " them; it then catches up automatically.")
                                                 .formatted(
                                                         other.candidate().name(),
                                                         node.ports().raft())));
@@ -130,7 +137,10 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                         other ->
                                 conflict(
                                         "survivor_behind",
-                                        ("Expected '%s' to be the most up-to-date reachable master, but it ends with %s and '%s' with %s. Recover on that master, or discard its extra changes with %s.")
+                                        ("Expected '%s' to be the most up-to-date reachable master,"
+                                             + " but it ends with %s and '%s' with %s. Recover on"
+                                             + " that master, or discard its extra changes with"
+                                             + " %s.")
                                                 .formatted(
                                                         node.name(),
                                                         "revision " + own.revision(),
@@ -143,7 +153,9 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
         return reach.incarnation() == own.incarnation() && reach.revision() > own.revision();
     }
 
-    /** Those that answer may be about to elect one of them. */
+    /**
+     * Refuses if the reachable voters are a majority, since they may be about to elect a leader.
+     */
     private Optional<Problem> enough() {
         int members = own.voters().size();
         int self = own.voters().contains(node.nodeId()) ? 1 : 0;
@@ -167,7 +179,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                 : Optional.empty();
     }
 
-    /** The names of those that would be left outside. */
+    /** Returns the names of the members that would be excluded. */
     public String names() {
         return others.stream()
                 .map(other -> other.candidate().name())

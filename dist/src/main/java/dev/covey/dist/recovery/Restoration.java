@@ -30,15 +30,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes a cluster of one master out of a backup, in an empty data directory. This machine takes the
- * place of the master that wrote it, under the same id, so that workers know whom they dial; its
- * key is a new one, so that the old machine is nobody any more.
+ * Restores a backup into an empty data directory as a single-master cluster. This machine takes the
+ * id of the master that wrote the backup, so workers recognize it. It gets a new key, which locks
+ * out the old machine.
  *
- * @param clock of this machine
+ * @param clock this machine's clock
  */
 public record Restoration(DataDirectory directory, InstantSource clock, Ids ids) {
 
-    /** Does it; what fails is erased again. */
+    /** Restores the backup; erases the directory on failure. */
     public NodeFile restore(Archive archive, NodePlan plan) {
         directory.checkEmpty();
         try {
@@ -57,7 +57,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         }
     }
 
-    /** Where users dialled the master whose place is taken. */
+    /** Returns the public address of the master that wrote the backup. */
     public static String formerAddress(Archive archive) {
         return resources(archive.state())
                 .need(Type.NODE, archive.origin().node())
@@ -69,7 +69,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         return new Resources(new KeySpaceView(state));
     }
 
-    /** What the node was, where this machine is. */
+    /** Combines the old node's identity with this machine's addresses. */
     private static NodeFile node(
             Archive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
         String cluster =
@@ -132,7 +132,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         return first.apply(PreparedTransaction.writes(draft.changes()));
     }
 
-    /** Nobody knows how far they came since: the backup itself is one of them. */
+    /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */
     private static List<? extends Resource<?, ?>> underWay(Resources resources) {
         return resources.list(Type.OPERATION).stream()
                 .filter(

@@ -18,9 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 
 /**
- * Puts the database of the new epoch in the place of the old one, which is kept. The process must
- * hold the data directory's lock. What is interrupted is ended by {@link #finish()}, which every
- * start of the node calls.
+ * Replaces a master's database with the recovered one and keeps the old copy. The caller must hold
+ * the data directory's lock. Every node start calls {@link #finish()} to complete an interrupted
+ * switch.
  */
 public record Succession(DataDirectory directory) {
 
@@ -33,7 +33,7 @@ public record Succession(DataDirectory directory) {
         return directory.root().resolve("store-recovered");
     }
 
-    /** Ends what an earlier process began; nothing if there was none. */
+    /** Completes an interrupted switch, if any. */
     public void finish() {
         try {
             if (Files.exists(marker())) {
@@ -44,7 +44,7 @@ public record Succession(DataDirectory directory) {
         }
     }
 
-    /** Makes a cluster of one master of what this one has; returns where the old store is kept. */
+    /** Creates a single-master database from this replica and returns the old one's new path. */
     public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, Ids ids) {
         NodeFile node = plan.node();
         try {

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds out what this master and the others have, and makes a plan of it. Changes nothing; blocks
- * for some seconds.
+ * Collects the state of all masters and builds a recovery plan. Changes nothing; blocks for some
+ * seconds.
  *
  * @param node this master
  * @param epochs asks the others
@@ -33,7 +33,7 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
 
     private static final String CLUSTER = "/v1/clusters/self/";
 
-    /** Refuses a node that is no master. */
+    /** Throws unless this node is a master. */
     public void needMaster() {
         if (!node.master()) {
             throw new ProblemException(
@@ -44,7 +44,7 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
         }
     }
 
-    /** By what the process says that runs here; empty if it has not read its database. */
+    /** Plans from the running node's API; returns empty if it has not loaded its database. */
     public Optional<RecoveryPlan> asked(Client client) {
         Reply reply = client.get("/v1/epoch");
         JsonNode nodes = client.list(CLUSTER + "nodes");
@@ -71,22 +71,24 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
         return Optional.of(plan(OwnCopy.of(reach, voters, stale), others));
     }
 
-    /** What to do where the process that runs can say nothing. */
+    /** Returns the error for a running node that has not loaded its database. */
     public ProblemException unread() {
         return new ProblemException(
                 new Problem.Conflict(
                         "database_unread",
-                        "Expected the running node to have loaded its database, but it has not. Stop it ('systemctl stop covey') and try again to read the database from disk."));
+                        "Expected the running node to have loaded its database, but it has not."
+                            + " Stop it ('systemctl stop covey') and try again to read the database"
+                            + " from disk."));
     }
 
-    /** By what lies on the disk of this machine, while no process runs from it. */
+    /** Plans from the database on disk while the node is stopped. */
     public RecoveryPlan read(OfflineStore.Contents survivor) {
         Resources resources = new Resources(new KeySpaceView(survivor.keys()));
         List<Candidate> others = Candidate.of(resources, node.nodeId());
         return plan(OwnCopy.of(survivor), others);
     }
 
-    /** What lies on the disk; must be sound. */
+    /** Reads the database from disk; it must be intact. */
     public OfflineStore.Contents survivor() {
         return new OfflineStore(Home.etcd(), node.nodeId()).read(directory.store());
     }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The node of one data directory as a service of this machine. Blocks; for one thread. */
+/** Installs and controls a node as a background service. Blocking and not thread-safe. */
 public interface Background {
 
-    /** Installs and starts it; what is installed already is replaced. */
+    /** Installs and starts the service, replacing an existing one. */
     void install();
 
-    /** Stops it and removes what installing left; harmless when there is nothing. */
+    /** Stops and uninstalls the service, if it is installed. */
     void remove();
 
     /** Stops it until {@link #resume()} or the next boot. */
@@ -22,14 +22,14 @@ public interface Background {
     /** True if it is installed, whether it runs or not. */
     boolean installed();
 
-    /** What a person should know about it, such as that it will not survive a reboot. */
+    /** Returns a note for the operator, such as that the service will not survive a reboot. */
     String remark();
 
     /**
-     * True if a process runs the program that lies here, not one that was replaced since.
+     * Returns true if a process runs the current installation, not a replaced one.
      *
-     * @param home where the program lies
-     * @param process its number
+     * @param home the installation directory
+     * @param process the process id
      */
     static boolean runs(Path home, String process) {
         try {
@@ -41,9 +41,9 @@ public interface Background {
     }
 
     /**
-     * The kind of service that this machine has.
+     * Returns the service implementation that this machine supports.
      *
-     * @param home where the program lies
+     * @param home the installation directory
      */
     static Background of(Path home, Path dataDirectory) {
         return Files.isDirectory(Path.of("/run/systemd/system"))

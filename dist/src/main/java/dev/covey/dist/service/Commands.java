@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs short commands of the machine. */
+/** Runs short system commands, such as {@code systemctl}. */
 final class Commands {
 
     private Commands() {}
@@ -28,7 +28,7 @@ final class Commands {
         }
     }
 
-    /** Runs a command that must succeed; its last words are told if it does not. */
+    /** Runs a command and throws with its output if it fails. */
     static void must(String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A plain process with a supervisor: a shell script that starts the node again when it ends. Where
- * cron is, it starts at boot too.
+ * Runs a node under a shell script that restarts it, for machines without systemd. If cron is
+ * installed, it also starts at boot.
  */
 final class Supervised implements Background {
 
@@ -83,7 +83,7 @@ final class Supervised implements Background {
     @Override
     public void resume() {
         try {
-            // setsid: a logout must not reach it.
+            // setsid lets it survive a logout.
             new ProcessBuilder("setsid", "-f", script().toString())
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -116,7 +116,7 @@ final class Supervised implements Background {
         }
     }
 
-    /** As the shell takes it for one word. */
+    /** Quotes a path as one shell word. */
     private static String quoted(Path path) {
         return "'" + path.toString().replace("'", "'\\''") + "'";
     }
@@ -126,7 +126,7 @@ final class Supervised implements Background {
         return supervisor().isPresent();
     }
 
-    /** The supervisor passes the wish on and waits for its node; what is late is killed. */
+    /** The supervisor forwards the signal and waits for the node; both are killed on timeout. */
     private static void stop(ProcessHandle supervisor) {
         List<ProcessHandle> all =
                 Stream.concat(Stream.of(supervisor), supervisor.children()).toList();
@@ -147,7 +147,7 @@ final class Supervised implements Background {
         return false;
     }
 
-    /** The supervisor, if the process with its number is one of ours. */
+    /** Returns the process in the pid file, if it is still the supervisor. */
     private Optional<ProcessHandle> supervisor() {
         try {
             String pid = Files.readString(pidFile()).strip();
@@ -160,7 +160,7 @@ final class Supervised implements Background {
         }
     }
 
-    /** A folder alone is not enough: packages put their files into it where no cron is. */
+    /** The folder alone proves nothing: packages create it even without cron. */
     private static boolean hasCron() {
         return Files.isDirectory(CRON)
                 && Stream.of("/usr/sbin/cron", "/usr/sbin/crond")

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A systemd unit. */
+/** Runs a node as a systemd unit. */
 final class Systemd implements Background {
 
     private static final Path UNITS = Path.of("/etc/systemd/system");
@@ -47,7 +47,7 @@ final class Systemd implements Background {
         Commands.must("systemctl", "restart", unit);
     }
 
-    /** The unit of a node. */
+    /** Returns the contents of a node's unit file. */
     static String text(Path home, Path dataDirectory) throws IOException {
         String template = Files.readString(home.resolve("share").resolve("covey.service"));
         if (Stream.of(home, dataDirectory)
@@ -59,7 +59,7 @@ final class Systemd implements Background {
                 .replace("@DATA_DIR@", word(dataDirectory));
     }
 
-    /** One word of a unit file, whatever is in it (systemd.syntax(7), systemd.unit(5)). */
+    /** Quotes a path as one word of a unit file (systemd.syntax(7), systemd.unit(5)). */
     private static String word(Path path) {
         String text = path.toString().replace("%", "%%");
         return text.matches("[A-Za-z0-9_./%+:@-]+")

@@ -1,6 +1,6 @@
 /**
- * Keeps a node running after its person has logged out: as a systemd unit where systemd runs, else
- * as a plain process with a small supervisor.
+ * Keeps a node running after the operator logs out: as a systemd unit if available, otherwise under
+ * a small supervisor script.
  */
 @NullMarked
 package dev.covey.dist.service;

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one attempt to join that is made at a time, and what there is to tell of the last one. */
+/** Runs one join attempt at a time for the join page and keeps its result. */
 final class Attempt {
 
     private static final Logger LOG = LoggerFactory.getLogger(Attempt.class);
 
-    /** Joins, or refuses with all that is in the way. */
+    /** Performs the join, or throws with every problem found. */
     @FunctionalInterface
     interface Work {
         void join(JoinString string, Consumer<String> notes);
@@ -46,7 +46,7 @@ final class Attempt {
         this.tasks = tasks;
     }
 
-    /** Begins; refuses while another goes on. Returns at once. */
+    /** Starts a join in the background; throws if one is running or has succeeded. */
     synchronized void begin(JoinString string) {
         if (stage == Stage.RUNNING || stage == Stage.JOINED) {
             throw new ProblemException(
@@ -85,17 +85,17 @@ final class Attempt {
         notes.add(sentence);
     }
 
-    /** Opens when the machine has joined. */
+    /** Returns a latch that opens when the machine has joined. */
     CountDownLatch joined() {
         return joined;
     }
 
-    /** Opens when somebody has been told that it has. */
+    /** Returns a latch that opens when a client has fetched the successful result. */
     CountDownLatch told() {
         return told;
     }
 
-    /** What a page shows. */
+    /** Returns the state for the join page. */
     synchronized ObjectNode shown() {
         ObjectNode shown = Json.object();
         shown.put("stage", stage.name().toLowerCase(java.util.Locale.ROOT));

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where root finds the machine's code again, mode 0600, until the next boot at most. Not in the
- * data directory: a join takes only an empty one, also after this process was killed.
+ * The root-only file that holds the join page's access code. Not in the data directory: a join
+ * takes only an empty one, also after this process was killed.
  */
 final class CodeFile implements AutoCloseable {
 
@@ -25,7 +25,7 @@ final class CodeFile implements AutoCloseable {
         this.file = file;
     }
 
-    /** Writes it; who may not write there does without. */
+    /** Writes the code to a file if the folder is writable. */
     static CodeFile write(Path folder, DataDirectory directory, MachineCode code) {
         Path root = directory.root();
         String suffix = root.equals(USUAL) ? "" : "-" + Digest.hex(root.toString()).substring(0, 8);
@@ -53,7 +53,7 @@ final class CodeFile implements AutoCloseable {
         try {
             Files.deleteIfExists(folder);
         } catch (IOException e) {
-            // Another file is in it: it stays.
+            // The folder holds another file, so it stays.
         }
     }
 }

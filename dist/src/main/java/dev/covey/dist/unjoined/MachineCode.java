@@ -12,19 +12,18 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * What only those know who read this machine's output or its files: 80 bits, in groups of four.
- * After five wrong codes in a row a network gets one try in half a minute; others are not affected.
- * Safe from any thread.
+ * The 80-bit access code for the join page, printed on the machine itself. After five wrong codes
+ * in a row a network gets one try in half a minute; others are not affected. Safe from any thread.
  */
 final class MachineCode {
 
-    /** The code that was given is not this machine's. */
+    /** The error code for a wrong machine code. */
     static final String WRONG = "wrong_code";
 
-    /** Too many wrong ones. */
+    /** The error code for too many wrong attempts. */
     static final String LOCKED = "code_locked";
 
-    /** Without those that look alike. */
+    /** Omits characters that look alike. */
     private static final String ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz";
 
     private static final int LENGTH = 16;
@@ -40,12 +39,12 @@ final class MachineCode {
         this.tries = new RateLimiter(PAUSE, FREE_TRIES, clock);
     }
 
-    /** As it is shown. */
+    /** Returns the code in groups of four characters. */
     String text() {
         return String.join("-", code.split("(?<=\\G.{4})"));
     }
 
-    /** Refuses unless this is the code; blanks, dashes and case do not matter. */
+    /** Throws unless the code matches, ignoring spaces, dashes and case. */
     synchronized void check(String given, InetAddress from) {
         if (!tries.tryAcquire(from, 1)) {
             throw locked("Try again in %d s.".formatted(PAUSE.toSeconds()));
@@ -58,7 +57,8 @@ final class MachineCode {
         throw new ProblemException(
                 new Problem.Forbidden(
                         WRONG,
-                        "Expected the code that 'covey server' printed on this machine, but got a different one. Check its output or journal."));
+                        "Expected the code that 'covey server' printed on this machine, but got a"
+                                + " different one. Check its output or journal."));
     }
 
     private static String plain(String given) {

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers all requests to a machine that belongs to no cluster. Strangers get the page, which holds
- * nothing, and the probes; everything else needs the machine's code. Safe from any thread.
+ * Handles HTTP requests on a machine that has not joined a cluster. The static join page and the
+ * health probes are public; everything else needs the machine's code. Thread-safe.
  */
 final class PageDoor implements Function<Request, Response> {
 
-    /** The header of a request that has no body. */
+    /** The header that carries the code in requests without a body. */
     static final String CODE = "Covey-Code";
 
     private static final Logger LOG = LoggerFactory.getLogger(PageDoor.class);
@@ -37,9 +37,9 @@ final class PageDoor implements Function<Request, Response> {
     private final PageText page = new PageText();
 
     /**
-     * What this machine is.
+     * This machine's name and addresses.
      *
-     * @param names by which browsers may ask for it, beside addresses
+     * @param names the host names accepted in requests, in addition to IP addresses
      */
     record Machine(String name, List<String> addresses, Set<String> names) {
         Machine {
@@ -121,10 +121,7 @@ final class PageDoor implements Function<Request, Response> {
         return state;
     }
 
-    /**
-     * Refuses what a page of another site has sent, and any name that another site may have made
-     * point here. A name that this machine does not know as its own is such a name.
-     */
+    /** Rejects cross-site requests and, to prevent DNS rebinding, unknown host names. */
     private void sameSite(Request request) {
         String host = request.header("Host").orElse("").toLowerCase(Locale.ROOT);
         if (!own(host)) {

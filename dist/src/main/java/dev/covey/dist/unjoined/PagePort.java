@@ -32,9 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTPS port while the page is on it, with a certificate that nobody vouches for and that lives
- * as long as the process. Steps aside while a coming master's ports are checked. Safe from any
- * thread.
+ * Serves the join page over HTTPS with a temporary self-signed certificate. Steps aside while a
+ * coming master's ports are checked. Safe from any thread.
  */
 final class PagePort implements Joining.Tenant, AutoCloseable {
 
@@ -42,7 +41,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     private static final Duration LONGEST_RETURN = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** Few: one person is expected. */
+    /** Low limits, because only one operator is expected. */
     private static final Bounds BOUNDS =
             new Bounds(
                     64,
@@ -96,7 +95,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
         return String.join(":", fingerprint.toUpperCase(java.util.Locale.ROOT).split("(?<=\\G..)"));
     }
 
-    /** Listens; a port that is taken is refused. */
+    /** Starts listening; throws if the port is in use. */
     synchronized void open(Function<Request, Response> answers) {
         if (!Preflight.free(listen.host(), listen.port())) {
             throw new ProblemException(taken());
@@ -131,7 +130,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
         }
     }
 
-    /** Refuses if somebody else has taken the port meanwhile. */
+    /** Throws if another process took the port while it was released. */
     synchronized void look() {
         if (lost != null) {
             throw new ProblemException(lost);

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
 
-/** The page, and the policy (CSP 3) that lets exactly its own script and style run. */
+/** The join page's HTML and its Content Security Policy. */
 final class PageText {
 
     private final byte[] page;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A machine that belongs to no cluster, and waits on a page to be given a join string. */
+/** Serves the join page on a machine without a cluster until an operator submits a join string. */
 public final class Unjoined {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
@@ -36,10 +36,10 @@ public final class Unjoined {
     private final Clock clock = Clock.system();
 
     /**
-     * Waits on the plan's HTTPS port.
+     * Prepares the page for the plan's HTTPS port.
      *
-     * @param output takes what root is told: where the page is, and the code
-     * @param folder where the code is kept while this waits
+     * @param output receives the page's address and the code, for the operator
+     * @param folder where the code is stored while the page is served
      */
     public Unjoined(
             DataDirectory directory,
@@ -54,7 +54,7 @@ public final class Unjoined {
         this.folder = folder;
     }
 
-    /** True if nothing is here: no node, no join that has not ended, no files of others. */
+    /** Returns true if the directory holds no node, unfinished join or unrelated files. */
     public static boolean is(DataDirectory directory) {
         if (directory.inUse() || directory.unfinished()) {
             return false;
@@ -121,7 +121,7 @@ public final class Unjoined {
             }
             port.look();
         }
-        // The page asks each second; who has gone is not waited for.
+        // The page polls every second; the timeout covers a closed browser.
         if (opens(attempt.told(), LONGEST_FAREWELL)) {
             Tasks.pause(LAST_ANSWER);
         }

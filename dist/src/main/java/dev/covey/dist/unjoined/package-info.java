@@ -1,4 +1,4 @@
-/** What a machine that belongs to no cluster shows: one page that takes a join string. */
+/** The web page on which an operator enters a join string for a machine without a cluster. */
 @NullMarked
 package dev.covey.dist.unjoined;
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a witness for each of the other clusters that this machine votes in, also those that it
- * joins while this runs. What ends one of them leaves the others alone.
+ * Runs a witness for each additional cluster that this machine votes in, including those it joins
+ * later. One witness failing does not affect the others.
  */
 public final class OtherClusters implements AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class OtherClusters implements AutoCloseable {
         this.home = home;
     }
 
-    /** Starts with those that are there, beside the node of that directory. */
+    /** Starts the witnesses stored beside the primary node's data directory. */
     public static OtherClusters start(DataDirectory first, Path home) {
         OtherClusters others = new OtherClusters(first, home);
         var _ = others.tasks.every(LOOK, others::look);
@@ -50,8 +50,8 @@ public final class OtherClusters implements AutoCloseable {
         List<DataDirectory> there = first.others();
         seen.retainAll(there.stream().map(DataDirectory::root).toList());
         for (DataDirectory each : there) {
-            // Who joins holds the directory until all is written. One that runs here is not asked:
-            // closing the file would end this process's own lock on it (POSIX, fcntl).
+            // A join locks the directory until it is complete. Skip the check for running
+            // witnesses: closing the file would release this process's own lock (POSIX fcntl).
             if (!seen.contains(each.root()) && each.holder().isEmpty()) {
                 seen.add(each.root());
                 running.register();
@@ -73,7 +73,7 @@ public final class OtherClusters implements AutoCloseable {
         }
     }
 
-    /** Runs it until it ends; false if that is worth another try. */
+    /** Runs the witness until it stops; returns false if it should be retried. */
     private boolean isOver(DataDirectory directory) {
         NodeFile file = directory.node().orElseThrow();
         try (DirectoryLock _ = directory.lock();

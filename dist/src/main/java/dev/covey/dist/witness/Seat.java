@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where a witness of one more cluster lives on a machine that has one.
+ * The data directory and ports for an additional witness on this machine.
  *
  * @param directory of its own
  * @param portBase the ports that it listens on, as in {@link Ports#at}
@@ -25,15 +25,15 @@ public record Seat(DataDirectory directory, int portBase) {
 
     private static final Set<Role> WITNESS = Set.of(Role.WITNESS);
 
-    /** Between the bases of two of them. */
+    /** The distance between the port bases of two witnesses. */
     private static final int STEP = 10;
 
-    /** One machine does not hold more databases in memory than this. */
+    /** The maximum number of additional witnesses; each holds a database in memory. */
     private static final int MOST = 100;
 
     /**
-     * The seat that a join string gives beside the first node of this machine; empty if that is no
-     * witness, or the string is for something else. The same string gives the same one again.
+     * Returns the slot for a join string; empty unless this machine is a witness and the string is
+     * for a witness of another cluster. The same string always maps to the same directory.
      */
     public static Optional<Seat> beside(DataDirectory first, JoinString string) {
         Optional<NodeFile> node = first.node().filter(NodeFile::witness);
@@ -70,7 +70,9 @@ public record Seat(DataDirectory directory, int portBase) {
                                 new ProblemException(
                                         new Problem.Conflict(
                                                 "too_many",
-                                                "Expected free ports for another witness, but there are none. Choose ports with --port-base.")));
+                                                "Expected free ports for another witness, but there"
+                                                        + " are none. Choose ports with"
+                                                        + " --port-base.")));
     }
 
     private static boolean isFree(String listen, Ports ports) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that holds nodes. Key i is a lower bound of everything below child i and above everything
- * below child i-1; key 0 is not used.
+ * An inner node of the B+ tree. Key i is a lower bound for the keys under child i and greater than
+ * all keys under child i-1; key 0 is unused.
  */
 final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
 
@@ -61,7 +61,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         return child.put(key, value, editor);
     }
 
-    /** A run of rising keys leaves full nodes behind it, not half empty ones. */
+    /** Splits a full child so that inserting ascending keys leaves nodes full, not half empty. */
     private void splitChild(int at, K key, Editor<K, V> editor) {
         Node<K, V> child = children[at].ownedBy(editor.token());
         boolean rising = child.key(child.size - 1).compareTo(key) < 0;
@@ -122,7 +122,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         return right;
     }
 
-    @SuppressWarnings("NullAway") // places beyond the size hold nothing and are never read
+    @SuppressWarnings("NullAway") // slots beyond the size are null and never read
     private void clearFrom(int from, int to) {
         Arrays.fill(keys, from, to, null);
         Arrays.fill(children, from, to, null);

@@ -3,8 +3,8 @@ package dev.covey.kv.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the next tree out of one, change by change. For one thread. What it reads includes its own
- * changes; nobody else sees them before {@link #tree()}.
+ * Applies a batch of changes to a {@link Tree} to produce a new one. Not thread-safe. Its reads
+ * include its own changes, which others see only through {@link #tree()}.
  */
 public final class Editor<K extends Comparable<K>, V> {
 
@@ -12,7 +12,7 @@ public final class Editor<K extends Comparable<K>, V> {
     private Node<K, V> root;
     private long size;
 
-    /** Marks the nodes that this editor has made and may still write to. */
+    /** Marks the nodes that this editor created and may still modify. */
     private Object token = new Object();
 
     Editor(Tree<K, V> base) {
@@ -54,12 +54,12 @@ public final class Editor<K extends Comparable<K>, V> {
         }
     }
 
-    /** How many entries there are. */
+    /** Returns the number of entries. */
     public long size() {
         return size;
     }
 
-    /** The tree with all changes so far. What the editor changes later does not change it. */
+    /** Returns an immutable snapshot with all changes so far. */
     public Tree<K, V> tree() {
         if (root != base.root) {
             base = new Tree<>(root, size);

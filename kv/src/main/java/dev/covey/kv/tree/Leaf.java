@@ -3,7 +3,7 @@ package dev.covey.kv.tree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node that holds entries. */
+/** A leaf of the B+ tree, which holds keys and their values. */
 final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
 
     private final Object[] values;
@@ -68,7 +68,7 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
         return right;
     }
 
-    @SuppressWarnings("NullAway") // places beyond the size hold nothing and are never read
+    @SuppressWarnings("NullAway") // slots beyond the size are null and never read
     private void clearFrom(int from, int to) {
         Arrays.fill(keys, from, to, null);
         Arrays.fill(values, from, to, null);

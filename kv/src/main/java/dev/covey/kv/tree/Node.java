@@ -3,18 +3,18 @@ package dev.covey.kv.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of the tree. Only the editor that owns it may change it, and only until it hands its tree
- * out.
+ * A node of the B+ tree. Only the editor that owns it may modify it, and only until the editor
+ * publishes its tree.
  */
 abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
 
-    /** Most entries of a node. */
+    /** Maximum number of entries in a node. */
     static final int WIDTH = 32;
 
     /** A node with fewer entries is merged with a neighbour where both fit easily. */
     static final int SPARSE = WIDTH / 4;
 
-    /** Two nodes with more entries together than this stay two. */
+    /** Two nodes are merged only if they have at most this many entries together. */
     static final int MERGED = WIDTH * 3 / 4;
 
     final @Nullable Object owner;
@@ -32,7 +32,10 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
         return (K) keys[index];
     }
 
-    /** The place of the first key that is not less than the given one, among places from..size. */
+    /**
+     * Returns the index of the first key, at or after {@code from}, that is not less than the given
+     * key.
+     */
     final int lowerBound(K key, int from) {
         int low = from;
         int high = size;
@@ -59,10 +62,10 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
     /** Puts into this owned node, which is not full. Returns whether the key is new. */
     abstract boolean put(K key, V value, Editor<K, V> editor);
 
-    /** Removes from this owned node a key that is below it. */
+    /** Removes a key that exists in the subtree of this owned node. */
     abstract void remove(K key, Editor<K, V> editor);
 
-    /** Moves the entries from a place on into a new right neighbour. */
+    /** Moves the entries starting at an index into a new right sibling. */
     abstract Node<K, V> split(int at, Editor<K, V> editor);
 
     /** Takes over all entries of the right neighbour, whose smallest possible key is given. */

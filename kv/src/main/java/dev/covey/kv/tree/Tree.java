@@ -2,7 +2,7 @@ package dev.covey.kv.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** An immutable ordered map. Safe for use by many threads. */
+/** An immutable, thread-safe ordered map, implemented as a copy-on-write B+ tree. */
 public final class Tree<K extends Comparable<K>, V> {
 
     final Node<K, V> root;
@@ -18,7 +18,7 @@ public final class Tree<K extends Comparable<K>, V> {
         return new Tree<K, V>(new Leaf<K, V>(null), 0);
     }
 
-    /** Begins to make another map out of this one, which stays as it is. */
+    /** Returns an editor that builds a modified copy of this map. */
     public Editor<K, V> edit() {
         return new Editor<>(this);
     }
@@ -28,12 +28,15 @@ public final class Tree<K extends Comparable<K>, V> {
         return root.get(key);
     }
 
-    /** How many entries there are. */
+    /** Returns the number of entries. */
     public long size() {
         return size;
     }
 
-    /** Shows the entries from a key on and before another, in order; null stands for no bound. */
+    /**
+     * Visits the entries from {@code from} (inclusive) to {@code end} (exclusive) in order; null
+     * means unbounded.
+     */
     public void walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor) {
         root.walk(from, end, visitor);
     }

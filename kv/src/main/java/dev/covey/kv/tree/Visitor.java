@@ -1,9 +1,9 @@
 package dev.covey.kv.tree;
 
-/** Is shown entries in the order of their keys. */
+/** A callback that receives the entries of a {@link Tree} in key order. */
 @FunctionalInterface
 public interface Visitor<K, V> {
 
-    /** Looks at one entry; returns whether to go on. */
+    /** Visits one entry and returns whether to continue. */
     boolean visit(K key, V value);
 }

@@ -16,10 +16,10 @@ import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 
-/** One account at an ACME service. Blocks; for one thread. */
+/** Orders certificates from an ACME server with one account. Blocks; for one thread. */
 final class AcmeClient {
 
-    /** How long a service may take for one of its steps. */
+    /** Timeout for each step on the ACME server. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
@@ -32,13 +32,13 @@ final class AcmeClient {
         this.account = account;
     }
 
-    /** A certificate with those in between, in PEM, and its key. */
+    /** An issued certificate chain in PEM, with its private key. */
     record Issued(String chain, P256Key key) {}
 
-    /** What a service asks a name, and what it expects to hear. */
+    /** An HTTP-01 challenge: the domain name, the token and the expected response. */
     record Question(String name, String token, String answer) {}
 
-    /** Asks for a certificate of these names. */
+    /** Creates a certificate order for these domain names. */
     Order order(List<String> names) {
         try {
             Session session = new Session(settings.directory());
@@ -64,7 +64,7 @@ final class AcmeClient {
         return new KeyPair(key.publicKey(), key.privateKey());
     }
 
-    /** One that is under way. */
+    /** An order in progress. */
     final class Order {
         private final org.shredzone.acme4j.Order order;
         private final List<Question> questions = new ArrayList<>();
@@ -96,12 +96,12 @@ final class AcmeClient {
                                                     + authorization.getIdentifier().getDomain()));
         }
 
-        /** What masters are to answer before {@link #prove()}. */
+        /** Returns the challenges that must be served before {@link #prove()} is called. */
         List<Question> questions() {
             return questions;
         }
 
-        /** Has the service test the names. */
+        /** Triggers the challenges and waits for the ACME server to validate them. */
         void prove() throws InterruptedException {
             try {
                 for (Authorization each : open) {

@@ -25,8 +25,8 @@ import java.util.Objects;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
 /**
- * Orders the certificate of a domain. Load balancers answer for the account whatever is asked, so
- * nobody has to be told of the questions.
+ * Orders an ACME certificate for a domain of an elastic cluster. Load balancers answer any
+ * challenge for the account statelessly, so challenges need not be distributed.
  */
 public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
 
@@ -72,7 +72,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
                 + Pem.certificates(issued.chain()).getFirst().getNotAfter().toInstant();
     }
 
-    /** Services bar who fails more often than a few times an hour: they are not asked in vain. */
+    /** Checks the challenge first, because ACME servers allow only a few failures per hour. */
     private void leadsHere(String name, DomainAccount account) throws InterruptedException {
         addresses(name);
         String token = "covey";
@@ -99,7 +99,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
         return new ProblemException(new Problem.Failed("domain_elsewhere", why));
     }
 
-    /** A new account for services, for which load balancers can answer. */
+    /** Creates an ACME account key whose challenges the load balancers can answer. */
     public static DomainAccount account(Seals seals) {
         P256Key key = P256Key.make();
         return new DomainAccount(

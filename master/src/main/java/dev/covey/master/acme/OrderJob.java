@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Orders the masters' public certificate. An order that is left half-way is begun again. */
+/** Orders the masters' public certificate from an ACME server. An interrupted order starts over. */
 public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
 
     private static final String ASK = "Request a certificate";
@@ -90,7 +90,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
         }
     }
 
-    /** What is left of the answers harms nobody, so it hides no failure. */
+    /** Removes the challenge responses. Leftovers are harmless, so a failure is only logged. */
     private void forget(JobContext context) throws InterruptedException {
         try {
             answer(context, "no answers", Map.of());
@@ -99,7 +99,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
         }
     }
 
-    /** The one that has it so far: services keep what they know of an account. */
+    /** Returns the account key already used with this ACME server, or a new one. */
     private P256Key account(OrderRecord wanted, AcmeSettings settings) {
         Optional<Sealed> known =
                 wanted.held()

@@ -10,18 +10,18 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /**
- * Asks what a service is going to ask (RFC 8555, 8.3), for as long as masters may need to hear of
- * the answers: a service that is told too early fails the order, and takes few of those an hour.
+ * Fetches an HTTP-01 challenge (RFC 8555, 8.3) before the ACME server does, because failed
+ * validations are rate-limited.
  */
 record OwnCheck(Clock clock) {
 
     private static final Duration AGAIN = Duration.ofMillis(500);
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(3);
 
-    /** Masters may not reach their own public names: no answer here does not mean none there. */
+    /** Short, because a master may be unable to reach a public name that works from outside. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Whether the name gives the answer in time. */
+    /** Returns whether the domain serves the expected response before the timeout. */
     boolean passes(AcmeClient.Question question) throws InterruptedException {
         long since = clock.nanos();
         try (HttpClient client =

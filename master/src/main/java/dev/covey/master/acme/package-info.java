@@ -1,7 +1,6 @@
 /**
- * Gets the certificate that masters show to everybody from a service whose certificates browsers
- * and apps trust (ACME, RFC 8555). The service is shown that the names are the cluster's by what
- * any master answers on port 80.
+ * Obtains publicly trusted certificates for masters and domains through ACME (RFC 8555), using
+ * HTTP-01 challenges on port 80.
  */
 @NullMarked
 package dev.covey.master.acme;

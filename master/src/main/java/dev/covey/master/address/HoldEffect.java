@@ -5,14 +5,14 @@ import dev.covey.model.VirtualIp;
 import dev.covey.runtime.control.Effect;
 
 /**
- * This machine holds the virtual IP until the reign, or the wish for it, is over.
+ * Holds the virtual IP on this machine until the leader term ends or the address is removed.
  *
  * @param waits whether another machine may have held it just before this reign
  * @param attempt number of the attempt in this reign
  */
 public record HoldEffect(VirtualIp ip, boolean waits, int attempt) implements Effect {
 
-    /** The stage that it tells of once the address is held. */
+    /** The stage reported once the address is held. */
     public static final String HELD = "held";
 
     @Override

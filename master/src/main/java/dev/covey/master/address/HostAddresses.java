@@ -6,28 +6,28 @@ import dev.covey.model.VirtualIp;
 import java.time.Duration;
 
 /**
- * The addresses of the machine that a master runs on. All methods may block for a moment and refuse
- * with a {@link ProblemException}. Safe from any thread.
+ * Adds and removes IP addresses on a master's machine. All methods may block for a moment and
+ * refuse with a {@link ProblemException}. Safe from any thread.
  */
 public interface HostAddresses {
 
     /**
-     * Refuses unless this machine could hold an address now: it has an interface in its network,
-     * may change it, and no other machine answers for the address.
+     * Throws unless this machine has an interface in the address's network, may change it, and no
+     * other machine uses the address.
      */
     void check(VirtualIp ip);
 
     /**
-     * Has the machine hold an address from now on, for a time that the kernel ends by itself.
+     * Assigns the address with a lifetime after which the kernel removes it.
      *
      * @param lifetime whole seconds
      */
     void hold(VirtualIp ip, Duration lifetime);
 
-    /** Tells the neighbours that the address is here. */
+    /** Announces the address to the local network. */
     void announce(VirtualIp ip);
 
-    /** Gives an address up at once; nothing happens if it is not here. */
+    /** Removes the address immediately, if it is assigned. */
     void release(VirtualIp ip);
 
     /** A machine whose addresses cannot be changed. */

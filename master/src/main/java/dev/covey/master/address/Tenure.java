@@ -12,52 +12,51 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Holds the virtual IP while this master is the active one, so that no two machines ever have it.
+ * Holds the virtual IP on the active master, ensuring that two machines never hold it at once.
  *
- * <p>The address is lent by the kernel for {@link #LIFETIME} and renewed only after a majority has
- * confirmed the leadership, at most {@link #STEP} after that was asked for; a renewal that came
- * later is undone at once. So a master that is frozen or cut off has lost it {@code STEP + LIFETIME
- * + KERNEL_DELAY} after its last confirmation, without running any code. The next one is elected
- * after that confirmation and takes the address {@link #TAKEOVER} after its election at the
- * earliest:
+ * <p>The kernel leases the address for {@link #LIFETIME}. The lease is renewed only after a
+ * majority confirms leadership, and within {@link #STEP} of requesting that confirmation; a late
+ * renewal is undone immediately. A frozen or partitioned master therefore loses the address {@code
+ * STEP + LIFETIME + KERNEL_DELAY} after its last confirmation without running any code. Its
+ * successor is elected after that confirmation and waits {@link #TAKEOVER}:
  *
  * <pre>STEP + LIFETIME + KERNEL_DELAY &lt; TAKEOVER</pre>
  *
- * <p>What is left is a process stopped between its last look at the clock and the kernel's answer:
- * it gives the address back as the first thing that it does when it goes on.
+ * <p>One race remains: a process paused between reading the clock and the kernel's reply. It
+ * releases the address as soon as it resumes.
  */
 public final class Tenure {
 
     /** How long the kernel keeps an address that is not renewed. */
     static final Duration LIFETIME = Duration.ofSeconds(3);
 
-    /** The longest time from asking for a confirmation to the renewal that rests on it. */
+    /** Maximum time between requesting a leadership confirmation and renewing the lease. */
     static final Duration STEP = Duration.ofSeconds(1);
 
-    /** So much later than it says the kernel may end a lifetime: it looks once a second. */
+    /** How late the kernel may expire an address; it checks once per second. */
     static final Duration KERNEL_DELAY = Duration.ofMillis(1500);
 
-    /** How long a new holder waits for the kernel of the last one. */
+    /** How long a new holder waits for the previous holder's lease to expire. */
     static final Duration TAKEOVER = Duration.ofSeconds(6);
 
     private static final Duration RENEWAL = Duration.ofSeconds(1);
     private static final Duration LOOK = Duration.ofMillis(200);
 
-    /** A neighbour may take no news of an address within a second of the last. */
+    /** Announcements repeat because neighbours may ignore updates less than a second apart. */
     private static final int ANNOUNCEMENTS = 4;
 
     private final HostAddresses host;
     private final Store store;
     private final Clock clock;
 
-    /** Holds addresses on this machine as the store says. */
+    /** Creates a holder for the virtual IP configured in the store. */
     public Tenure(HostAddresses host, Store store, Clock clock) {
         this.host = host;
         this.store = store;
         this.clock = clock;
     }
 
-    /** Carries out {@link HoldEffect}s, each on a thread of its own until it is over. */
+    /** Returns an executor that runs each {@link HoldEffect} on its own thread. */
     public Effector effector(Executor threads) {
         return Effector.blocking(threads, (effect, scope) -> hold((HoldEffect) effect, scope));
     }
@@ -86,7 +85,7 @@ public final class Tenure {
         return "given up";
     }
 
-    /** Whether it is held now: not if this took so long that another may take it soon. */
+    /** Renews the lease; returns false if that took too long to be safe. */
     private boolean renew(VirtualIp ip, Scope scope) throws InterruptedException {
         long asked = clock.nanos();
         scope.confirmNow();

@@ -1,7 +1,7 @@
 /**
- * The virtual IP on this master's machine: an {@link dev.covey.master.address.HoldEffect} says that
- * the machine is to hold it, a {@link dev.covey.master.address.Tenure} has it do so for as long as
- * this master is the active one, and no longer even if it is frozen.
+ * Assigns the virtual IP to the active master's machine. {@link dev.covey.master.address.Tenure}
+ * executes a {@link dev.covey.master.address.HoldEffect} and ensures that the address is released
+ * when leadership ends, even if the process is frozen.
  */
 @NullMarked
 package dev.covey.master.address;

@@ -29,25 +29,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the API of one master works with.
+ * The dependencies that a node supplies to its master's API.
  *
  * @param self this master's node id
  */
 public record ApiPorts(String self, Machine machine, State state, Trust trust, Outside outside) {
 
     /**
-     * The machine.
+     * Facilities of the local machine.
      *
      * @param time cluster time, as far as this master knows it
-     * @param images the contents of images on this master's disk
+     * @param images image contents on this master's disk
      */
     public record Machine(Clock clock, InstantSource time, Ids ids, Tasks tasks, Blobs images) {}
 
     /**
      * The cluster's state.
      *
-     * @param decoded what was decoded of the store; shared with all who read it on this master
-     * @param telemetry filled on the active master, empty on the others
+     * @param decoded cache of decoded rows, shared by all readers on this master
+     * @param telemetry live node metrics, collected by the active master
      */
     public record State(Store store, Decoded decoded, Quorum quorum, Telemetry telemetry) {}
 
@@ -55,11 +55,10 @@ public record ApiPorts(String self, Machine machine, State state, Trust trust, O
      * Secrets and certificates.
      *
      * @param keys the masters' keys
-     * @param authorities that the cluster believes now
-     * @param masters the signed list of masters, as agents keep it
-     * @param serverPin SHA-256 of the public key (SubjectPublicKeyInfo) that the HTTPS port shows
-     *     to everyone, in base64
-     * @param root how root on this machine is recognised; null for not at all
+     * @param authorities the currently trusted CAs
+     * @param masters the signed list of masters, as agents store it
+     * @param serverPin base64 SHA-256 of the HTTPS port's public key (SubjectPublicKeyInfo)
+     * @param root authenticates root on this machine; null to disable
      */
     public record Trust(
             Seals seals,
@@ -71,13 +70,14 @@ public record ApiPorts(String self, Machine machine, State state, Trust trust, O
             @Nullable LocalRoot root) {}
 
     /**
-     * The world outside.
+     * Connections to other systems.
      *
-     * @param forwarder makes what asks the active master; {@link Forwarder#NONE} for a master alone
-     * @param loggedIn is told the name of each administrator who has logged in
+     * @param forwarder creates the forwarder to the active master; {@link Forwarder#NONE} for a
+     *     single master
+     * @param loggedIn called with the name of each administrator who logs in
      * @param host the machine's addresses, which may get the virtual IP
-     * @param errands has workers do what somebody waits for
-     * @param dnsPorts refuses one on which this master could not answer DNS questions
+     * @param errands sends interactive requests to workers
+     * @param dnsPorts rejects a port on which this master cannot serve DNS
      */
     public record Outside(
             Provisioner provisioner,

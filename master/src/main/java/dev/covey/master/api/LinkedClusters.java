@@ -12,7 +12,9 @@ import dev.covey.master.fleet.RemoteClient;
 import dev.covey.master.fleet.Sights;
 import dev.covey.runtime.task.Tasks;
 
-/** Puts together what deals with linked clusters. */
+/**
+ * Wires up the API components that link to other clusters, poll them and forward requests to them.
+ */
 final class LinkedClusters {
 
     private final ApiPorts.Machine machine;

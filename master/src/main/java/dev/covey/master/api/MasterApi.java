@@ -86,10 +86,13 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The API of one master: everything on its HTTPS port. Safe from any thread. */
+/**
+ * Wires up and serves everything on a master's HTTPS port: REST API, streams and console.
+ * Thread-safe.
+ */
 public final class MasterApi implements AutoCloseable {
 
-    /** Before whoever asked gives up. */
+    /** Short enough to answer before the client times out. */
     private static final Duration MAIL_TESTED_WITHIN = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
@@ -99,7 +102,7 @@ public final class MasterApi implements AutoCloseable {
     private final List<Tasks.Cancel> looking;
 
     /**
-     * Starts to serve; an address that is taken is a failure.
+     * Starts the server; fails if the address is in use.
      *
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
@@ -132,7 +135,7 @@ public final class MasterApi implements AutoCloseable {
         }
     }
 
-    /** All endpoints, such as the API's document names them. */
+    /** Returns all endpoints, as listed in the OpenAPI document. */
     public static List<Endpoint> endpoints(ApiPorts ports) {
         return new Building(ports).endpoints();
     }
@@ -142,7 +145,7 @@ public final class MasterApi implements AutoCloseable {
         return server.port();
     }
 
-    /** Ends the connections of nodes that are gone; see {@link HttpServer#sendAway}. */
+    /** Closes the connections of removed nodes; see {@link HttpServer#sendAway}. */
     public void sendAway(Predicate<String> gone) {
         server.sendAway(gone);
     }
@@ -154,7 +157,7 @@ public final class MasterApi implements AutoCloseable {
         server.close();
     }
 
-    /** Puts the parts together. */
+    /** Constructs the endpoints and their shared components. */
     private static final class Building {
         private final ApiPorts ports;
         private final Reader reader;

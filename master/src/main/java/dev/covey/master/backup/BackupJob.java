@@ -27,8 +27,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Saves the cluster. The file is made on this master's disk first, so that what lies in the place
- * of the backups is whole or not there. It holds every write that was answered before it began.
+ * Writes a backup of the cluster. The file is made on this master's disk first, so that what lies
+ * in the place of the backups is whole or not there. It holds every write that was answered before
+ * it began.
  */
 public final class BackupJob implements Job {
 
@@ -38,19 +39,19 @@ public final class BackupJob implements Job {
 
     private final Ports ports;
 
-    /** One after the other: they share the file on this disk. */
+    /** Serializes backups, which share one staging file. */
     private final Semaphore turn = new Semaphore(1);
 
     /**
-     * What it works with.
+     * The job's dependencies.
      *
-     * @param contents all that is to be saved, as of now
-     * @param disk a directory of this master's own, where the file is made
+     * @param contents supplies the current state to back up
+     * @param disk local directory for the staging file
      */
     public record Ports(
             Supplier<Archive> contents, Path disk, Places places, Seals seals, Randomness random) {}
 
-    /** A job with these ports. */
+    /** Creates the job. */
     public BackupJob(Ports ports) {
         this.ports = ports;
     }
@@ -120,7 +121,7 @@ public final class BackupJob implements Job {
         archive.write(file, passphrase, ports.random());
     }
 
-    /** The new one is good, whatever becomes of the old ones. */
+    /** Deletes old backups. A failure here does not fail the new backup. */
     private static void tidy(JobContext context, Place place, ArchiveName newest, int keep)
             throws InterruptedException {
         try {
@@ -142,7 +143,7 @@ public final class BackupJob implements Job {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // The next backup takes its place.
+            // The next backup overwrites it.
         }
     }
 
@@ -161,7 +162,7 @@ public final class BackupJob implements Job {
                         "Expected to save the cluster to %s, but: %s.".formatted(to, reason(e))));
     }
 
-    /** What a disk or a service said, for a person. */
+    /** Returns a readable description of an I/O error. */
     static String reason(IOException e) {
         if (e instanceof ConnectException || e instanceof HttpTimeoutException) {
             return "it does not answer";

@@ -15,16 +15,16 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Finds the place that is meant by a text such as {@code /mnt/backups} or {@code s3://bucket/x}.
+ * Resolves a destination such as {@code /mnt/backups} or {@code s3://bucket/x} to a backup target.
  *
  * @param clock of this machine
  */
 public record Places(InstantSource clock) {
 
     /**
-     * A place.
+     * Returns the target for a destination.
      *
-     * @param access to the bucket, if it is one
+     * @param access credentials, required for a bucket
      */
     public Place at(String to, Optional<Access> access) {
         BackupSchedule.place("to", to);
@@ -40,7 +40,7 @@ public record Places(InstantSource clock) {
                 clock);
     }
 
-    /** The place of a schedule, or another one that is reached in the same way. */
+    /** Returns the target for a destination, using the schedule's credentials. */
     Place at(String to, BackupSchedule schedule, String row, Seals seals) {
         return at(to, schedule.access().map(known -> open(known, row, seals)));
     }

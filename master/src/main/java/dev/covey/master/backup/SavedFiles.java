@@ -14,17 +14,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The backups that lie in a place. Blocks for some seconds at most where that does not answer. */
+/**
+ * Lists the backups at a destination. Blocks for some seconds at most where that does not answer.
+ */
 public record SavedFiles(Places places, Seals seals) {
 
-    /** One of them. */
+    /** One backup file. */
     public record SavedFile(ArchiveName name, long bytes) {}
 
     /**
-     * What was found.
+     * The result of a listing.
      *
-     * @param files the newest first
-     * @param trouble why there may be others; empty if that is all
+     * @param files newest first
+     * @param trouble why the list may be incomplete; empty if it is complete
      */
     public record Found(List<SavedFile> files, String trouble) {
         /** Copies the list. */
@@ -33,7 +35,7 @@ public record SavedFiles(Places places, Seals seals) {
         }
     }
 
-    /** Those of a cluster in its usual place; none if it has no such place. */
+    /** Lists a cluster's backups in its configured target; empty if it has no target. */
     public Found of(Resource<OwnClusterSpec, ?> cluster) {
         Optional<BackupSchedule> schedule = cluster.spec().backups();
         if (schedule.isEmpty()) {
@@ -56,7 +58,7 @@ public record SavedFiles(Places places, Seals seals) {
         }
     }
 
-    /** All backups in a place, of whichever cluster, the newest first. */
+    /** Lists the backups of all clusters in a target, newest first. */
     public static List<SavedFile> in(Place place) throws IOException, InterruptedException {
         try {
             return place.list().stream()
@@ -68,7 +70,7 @@ public record SavedFiles(Places places, Seals seals) {
                     .sorted(Comparator.comparing((SavedFile f) -> f.name().savedAt()).reversed())
                     .toList();
         } catch (NoSuchFileException e) {
-            return List.of(); // the directory is made with the first backup
+            return List.of(); // the first backup creates the directory
         }
     }
 }

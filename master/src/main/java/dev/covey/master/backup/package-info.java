@@ -1,6 +1,6 @@
 /**
- * Saving the cluster: one encrypted file with everything, from which {@code covey backup restore}
- * makes the cluster again on an empty machine. Restoring is not here: no master runs then.
+ * Creates the encrypted backups from which {@code covey backup restore} rebuilds a cluster.
+ * Restoring lives in {@code dist}, because it runs without a master.
  */
 @NullMarked
 package dev.covey.master.backup;

@@ -4,7 +4,7 @@ import dev.covey.model.Check;
 import dev.covey.model.Permission;
 
 /**
- * Who asks.
+ * The identity and role under which a command runs and is audited.
  *
  * @param name such as {@code admin:anna}, {@code token:ci} or {@code root@NODE}; at most 128
  *     characters

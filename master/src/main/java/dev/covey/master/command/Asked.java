@@ -1,11 +1,10 @@
 package dev.covey.master.command;
 
 /**
- * How a caller asks for something that may be repeated once: under the same id the same body is
- * done at most once, however often it is sent.
+ * Identifies a request so that it is applied at most once, however often it is retried.
  *
- * @param id unique for the caller, 1-128 characters
- * @param body what is asked for, whatever its form
+ * @param id unique per caller, 1-128 characters
+ * @param body the request's content, in any format
  */
 @SuppressWarnings("ArrayRecordComponent") // only hashed
 public record Asked(String id, byte[] body) {}

@@ -16,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** One command on its way: judged again while what it read changes, within a bound. */
+/**
+ * Plans and commits one command, with a bounded number of retries when what it read has changed.
+ */
 final class Attempt {
 
     private static final int MOST = 64;

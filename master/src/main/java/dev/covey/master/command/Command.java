@@ -3,27 +3,33 @@ package dev.covey.master.command;
 import dev.covey.model.Kind;
 import java.util.Optional;
 
-/** One use case with its input. Pure: it reads nothing but the moment and changes nothing. */
+/**
+ * A requested change to the cluster, with its input. It is pure: it reads only its context and
+ * returns a plan.
+ */
 public interface Command {
 
-    /** What it is about. */
+    /** Returns the kind of resource it affects. */
     Kind kind();
 
-    /** The word for the audit after the kind, such as {@code create}. */
+    /** Returns the audit verb, such as {@code create}. */
     String verb();
 
-    /** Judges it; a refusal is a {@link dev.covey.model.ProblemException}. */
+    /**
+     * Validates the command and plans its changes. Rejects it by throwing {@link
+     * dev.covey.model.ProblemException}.
+     */
     Drafted draft(Moment moment);
 
     /**
-     * Commands of one lane are done one after another, because all of them would change the same
-     * row and most would be in vain.
+     * Returns a key under which commands run one at a time, because they would conflict on the same
+     * row.
      */
     default Optional<String> lane() {
         return Optional.empty();
     }
 
-    /** The word for the audit, such as {@code user.create}. */
+    /** Returns the audit action, such as {@code user.create}. */
     default String action() {
         return kind().word() + "." + verb();
     }

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Carries out commands on the active master. Safe from any thread; does not block. A stage that
- * fails does so with a {@link ProblemException}.
+ * Runs commands against the store on the active master. Thread-safe and non-blocking. Stages fail
+ * with a {@link ProblemException}.
  */
 public final class Commands {
 
@@ -21,10 +21,10 @@ public final class Commands {
     private final Lanes lanes = new Lanes();
 
     /**
-     * Commands on a store.
+     * Creates a runner.
      *
      * @param time cluster time
-     * @param decoded shared by those who read the same store
+     * @param decoded the cache shared by all readers of this store
      */
     public Commands(Store store, InstantSource time, Ids ids, Decoded decoded) {
         this.store = store;
@@ -33,15 +33,15 @@ public final class Commands {
         this.decoded = decoded;
     }
 
-    /** Asks what would be, of the newest confirmed state; nothing is changed. */
+    /** Evaluates a function against the latest confirmed state without changing anything. */
     public <T> CompletionStage<T> ask(Actor actor, Function<Moment, T> question) {
         Judging judging = new Judging(time, ids, decoded);
         return store.confirmedView().thenApply(view -> question.apply(judging.moment(view, actor)));
     }
 
     /**
-     * Does it once. What changed between judging and committing makes it be judged again; it is
-     * never repeated once it may have been applied.
+     * Applies a command at most once. It is planned again after a conflict, but never once it may
+     * have been applied.
      */
     public CompletionStage<Done> run(Actor actor, Asked asked, Command command) {
         Attempt attempt =

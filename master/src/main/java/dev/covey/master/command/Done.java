@@ -4,27 +4,27 @@ import dev.covey.model.Key;
 import java.util.Optional;
 
 /**
- * A command was carried out, now or under the same request id before.
+ * The result of a successful command, applied now or earlier under the same request id.
  *
  * @param subject absent if an earlier request deleted it
- * @param revision of the store after it
- * @param secret what is shown this once; absent when repeated
- * @param repeated whether it had been done before
+ * @param revision the store's revision afterwards
+ * @param secret shown only once; absent when repeated
+ * @param repeated whether it had already been applied
  */
 public record Done(
         Optional<Key> subject, long revision, Optional<String> secret, boolean repeated) {
 
-    /** What was made or changed. */
+    /** Returns the key of the created or changed resource. */
     public Key key() {
         return subject.orElseThrow();
     }
 
-    /** The same with a secret, unless it was done before with another one. */
+    /** Returns a copy with the secret, unless this is a repeated request. */
     public Done showing(String once) {
         return repeated ? this : new Done(subject, revision, Optional.of(once), false);
     }
 
-    /** Never the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "Done[" + subject + "@" + revision + "]";

@@ -5,34 +5,34 @@ import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
 
 /**
- * What a command wants done.
+ * The changes that a command wants committed, with their audit details.
  *
- * @param draft empty if all is so already
- * @param subject what it is about
- * @param detail one line for the audit, without secrets
- * @param secret what the caller is shown this once, such as a new token
- * @param last false if the command must be judged again after this part is done, because the whole
- *     does not fit into one transaction
+ * @param draft empty if nothing needs to change
+ * @param subject the affected resource
+ * @param detail one line for the audit log, without secrets
+ * @param secret shown to the caller once, such as a new token
+ * @param last false if the changes exceed one transaction, so the command must be planned again
+ *     after this part
  */
 public record Drafted(
         Draft draft, Key subject, String detail, Optional<String> secret, boolean last) {
 
-    /** The whole, without a secret. */
+    /** Creates a complete plan without a secret. */
     public static Drafted of(Draft draft, Key subject, String detail) {
         return new Drafted(draft, subject, detail, Optional.empty(), true);
     }
 
-    /** The same with a secret that is shown once. */
+    /** Returns a copy with a secret that is shown once. */
     public Drafted showing(String once) {
         return new Drafted(draft, subject, detail, Optional.of(once), last);
     }
 
-    /** A part, after which the command is judged again. */
+    /** Returns a copy marked as partial, after which the command is planned again. */
     public Drafted part() {
         return new Drafted(draft, subject, detail, secret, false);
     }
 
-    /** Never the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "Drafted[" + subject + ", " + detail + "]";

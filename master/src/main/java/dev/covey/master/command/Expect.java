@@ -10,7 +10,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Checks that many commands share. */
+/** Preconditions shared by commands: the expected revision and the topology lock. */
 public final class Expect {
 
     private Expect() {}
@@ -23,15 +23,15 @@ public final class Expect {
         }
     }
 
-    /** Refuses while an operation holds the topology. */
+    /** Throws while an operation holds the topology lock. */
     public static void unlocked(Resources resources) {
         unlocked(resources, "");
     }
 
     /**
-     * Refuses while another operation holds the topology.
+     * Throws while another operation holds the topology lock.
      *
-     * @param self the id of the one that asks; empty for none
+     * @param self id of the calling operation; empty for none
      */
     public static void unlocked(Resources resources, String self) {
         holder(resources)
@@ -48,7 +48,7 @@ public final class Expect {
                         });
     }
 
-    /** The operation that holds the topology, if one does. */
+    /** Returns the operation that holds the topology lock, if any. */
     public static Optional<Resource<OperationSpec, OperationStatus>> holder(Resources resources) {
         return resources.list(Type.OPERATION).stream()
                 .filter(o -> o.spec().successor().isPresent())
@@ -56,7 +56,7 @@ public final class Expect {
                 .findFirst();
     }
 
-    /** A refusal by a rule about the state of the cluster. */
+    /** Creates an exception for a conflict with the cluster's state. */
     public static ProblemException conflict(String code, String message) {
         return new ProblemException(new Problem.Conflict(code, message));
     }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes moments of views, and transactions of what commands want at them. */
+/** Creates the context in which a command is planned and turns its plan into a transaction. */
 record Judging(InstantSource time, Ids ids, Decoded decoded) {
 
     private static final String NAMES = "n/";
@@ -29,7 +29,7 @@ record Judging(InstantSource time, Ids ids, Decoded decoded) {
         return new Moment(new Resources(view, decoded), time.instant(), ids, actor);
     }
 
-    /** Refuses names that are taken; anything else that moved is for the store to tell. */
+    /** Rejects names that are taken. The store detects all other conflicts. */
     static void checkNames(View view, Draft draft) {
         for (Condition condition : draft.conditions()) {
             if (condition instanceof Condition.RowAt(String key, long at)
@@ -49,7 +49,7 @@ record Judging(InstantSource time, Ids ids, Decoded decoded) {
                 .orElseThrow();
     }
 
-    /** The transaction carries the audit line, and the time that it was judged at. */
+    /** Builds the transaction, adding the audit entry and the cluster time. */
     Transaction transaction(Moment moment, Command command, Drafted drafted) {
         Draft draft = drafted.draft();
         String actor = moment.actor().name();

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Changes of labels.
+ * A merge patch of a resource's labels.
  *
- * @param changes by key; empty takes the label away
+ * @param changes by key; empty removes the label
  */
 public record Labels(Map<String, Optional<String>> changes) {
 

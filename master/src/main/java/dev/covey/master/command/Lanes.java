@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Does asynchronous work of one lane one after another. Safe from any thread. */
+/**
+ * Runs asynchronous tasks with the same key one at a time, so that commands do not conflict.
+ * Thread-safe.
+ */
 final class Lanes {
 
     private static final int MOST_WAITING = 2000;

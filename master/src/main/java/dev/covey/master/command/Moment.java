@@ -7,19 +7,19 @@ import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 
 /**
- * When and by whom a command is judged.
+ * Everything a command may read while it is planned: resources, time, an id source and the caller.
  *
  * @param resources at one revision
  * @param now cluster time
  */
 public record Moment(Resources resources, Instant now, Ids ids, Actor actor) {
 
-    /** A new draft against this moment. */
+    /** Returns a new transaction builder on this context's view. */
     public Draft draft() {
         return new Draft(resources.view());
     }
 
-    /** The identity of a new resource. */
+    /** Returns the metadata for a new resource. */
     public Meta fresh(String name) {
         return Meta.first(ids.id(), name, now);
     }

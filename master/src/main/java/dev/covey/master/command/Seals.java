@@ -2,11 +2,11 @@ package dev.covey.master.command;
 
 import dev.covey.model.Sealed;
 
-/** Seals and opens the secrets of the store. Safe from any thread. */
+/** Encrypts (seals) and decrypts the secrets that masters keep in the store. Thread-safe. */
 public interface Seals {
 
     /**
-     * Encrypts a secret so that only masters can open it, and only in the row that it stands in.
+     * Encrypts a secret so that only masters can open it, and only for the given row.
      *
      * @param row the key of that row
      */

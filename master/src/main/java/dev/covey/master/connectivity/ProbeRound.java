@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Probes that run in parallel. Safe from any thread. */
+/** Runs a set of TCP port probes in parallel and collects the results. Thread-safe. */
 public final class ProbeRound {
 
     private final Map<PortProbe, Future<PortProbe>> probes = new LinkedHashMap<>();

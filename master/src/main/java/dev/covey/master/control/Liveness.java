@@ -3,15 +3,18 @@ package dev.covey.master.control;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What heartbeats tell. Never in the store. Safe for use by many threads. */
+/**
+ * Tells controllers when each node last sent a heartbeat. Never in the store. Safe for use by many
+ * threads.
+ */
 public interface Liveness {
-    /** When this reign began, in nanoseconds of the monotonic clock. */
+    /** Returns when this leader term began, in monotonic nanoseconds. */
     long since();
 
-    /** When a node was last heard from in this reign. */
+    /** Returns when a node was last heard from in this leader term. */
     Optional<Long> heard(String node);
 
-    /** The same, of what only a node says that hears this master, too. */
+    /** Returns when a node last proved that it also receives this master's messages. */
     Optional<Long> hearing(String node);
 
     /** How far a node's wall clock was ahead of cluster time when it was last heard from. */

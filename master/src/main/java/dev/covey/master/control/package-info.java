@@ -1,6 +1,6 @@
 /**
- * The controllers of the active master, one concept a package. They are strangers to each other:
- * each reads the store, writes what is its own, and leaves the rest to whoever reads that.
+ * The active master's controllers, one concept per package. Controllers communicate only through
+ * the store, and each writes only the rows it owns.
  */
 @NullMarked
 package dev.covey.master.control;

@@ -33,7 +33,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Has an instance of an elastic VPN cluster join as a worker, and carry an inbound like the others.
+ * Joins an instance of an elastic VPN cluster as a worker and gives it an inbound.
  *
  * @param writer writes the line that it joins by
  * @param pause lets that much time pass

@@ -16,10 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Has a worker that is an instance get no more users while its instance is still there; forgets it
- * with its inbounds when that is gone.
- */
+/** Drains the worker of a leaving VPN instance, and removes it once the instance is gone. */
 public record LeavesJob(Steps steps) implements Job {
 
     private static final String LEAVE = "It leaves";

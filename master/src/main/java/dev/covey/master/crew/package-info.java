@@ -1,4 +1,4 @@
-/** Operations that make workers of instances, and the end of that. */
+/** Jobs that join instances of elastic VPN clusters as workers and remove them again. */
 @NullMarked
 package dev.covey.master.crew;
 

@@ -3,8 +3,7 @@ package dev.covey.master.dispatch;
 import java.util.List;
 
 /**
- * What makes an access group: users with the same allowed routes share everything but their
- * credentials.
+ * The allowed routes by which users are grouped for assignment to workers.
  *
  * @param routes ids, ascending; empty for every inbound
  */

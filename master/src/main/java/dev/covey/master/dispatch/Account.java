@@ -5,7 +5,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserItem;
 
 /**
- * A user as far as agents and counting are concerned.
+ * The data about a user that assignments and traffic accounting need.
  *
  * @param specRevision of the row it was made from
  * @param credential empty if it cannot be opened
@@ -44,7 +44,7 @@ record Account(
         return item(number, access, credential, expiresAtMillis);
     }
 
-    /** Whether its credential is known: no node can be told of it otherwise. */
+    /** Returns whether the credential could be unsealed; otherwise the user cannot be assigned. */
     boolean isWhole() {
         return !credential.isEmpty();
     }
@@ -54,12 +54,12 @@ record Account(
                 id, specRevision, number, access, credential, expiresAtMillis, now, limit, hash);
     }
 
-    /** What it adds to the hash of a node's set: nothing where it is not allowed. */
+    /** Returns the user's contribution to a node's set hash; empty if not allowed there. */
     SetHash shareOf(NodeSet node) {
         return allowed && access.reaches(node) ? hash : SetHash.EMPTY;
     }
 
-    /** Never the credential. */
+    /** Omits the credential. */
     @Override
     public String toString() {
         return "Account[" + number + "]";

@@ -27,7 +27,7 @@ final class AlertEvents {
         this.events = new EventLimiter(room, EVENTS_PER_HOUR);
     }
 
-    /** Takes the alerts of a report into the session, and writes events for what has changed. */
+    /** Stores a report's alerts in the session and writes an event for each change. */
     void update(Session session, StatusReport report) {
         Map<Cause, HostAlert> current = new EnumMap<>(Cause.class);
         report.getAlertsList().stream()

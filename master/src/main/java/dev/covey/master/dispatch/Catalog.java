@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which users, inbounds and instances there are, arranged for agents. For one thread. */
+/** Indexes users and workloads by the nodes they are assigned to. For one thread. */
 final class Catalog {
     private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
 
@@ -45,7 +45,7 @@ final class Catalog {
         this.placing = new Placing(opener, List.of());
     }
 
-    /** Takes in all that runs on nodes. */
+    /** Loads all assignments other than users. */
     void loadThings(Resources resources) {
         refreshNodeAddresses(resources);
         for (Kind kind : Placing.KINDS) {
@@ -62,7 +62,7 @@ final class Catalog {
         return !before.equals(placing.nodeAddresses());
     }
 
-    /** Forgets everything. */
+    /** Empties the catalog. */
     void clear() {
         accounts.clear();
         numbers.clear();
@@ -71,7 +71,7 @@ final class Catalog {
         places.clear();
     }
 
-    /** The allowed and other users by number. */
+    /** Returns all users by number, including inactive ones. */
     NavigableMap<Long, Account> accounts() {
         return accounts;
     }
@@ -81,7 +81,7 @@ final class Catalog {
         return groups;
     }
 
-    /** What a node runs. */
+    /** Returns a node's assignments other than users. */
     NodeSet node(String id) {
         return nodes.getOrDefault(id, NodeSet.EMPTY);
     }
@@ -96,7 +96,7 @@ final class Catalog {
         return Optional.ofNullable(accounts.get(number));
     }
 
-    /** The hash of all that a node should have. */
+    /** Returns the hash of a node's full assignment set. */
     SetHash hash(String node) {
         NodeSet set = node(node);
         SetHash hash = SetHash.EMPTY;
@@ -112,9 +112,9 @@ final class Catalog {
     }
 
     /**
-     * Reads a user again.
+     * Reloads a user.
      *
-     * @return what was known before and what is known now; either may be absent
+     * @return the old and new entries; either may be absent
      */
     Changed<Account> user(Resources resources, String id) {
         Account before = known(id);
@@ -145,7 +145,10 @@ final class Catalog {
         }
     }
 
-    /** Adds an allowed account to its group, or takes it away: with hashes it is the same. */
+    /**
+     * Toggles an allowed user's group membership; with XOR hashes, adding and removing are the
+     * same.
+     */
     private void count(Account account) {
         if (!account.allowed()) {
             return;
@@ -185,7 +188,7 @@ final class Catalog {
                 SetHash.of(Account.item(spec.number(), access, credential, expires)));
     }
 
-    /** Nothing if it cannot be opened: no node is told of the user, but what it used counts. */
+    /** Returns the credential, or empty if unsealing fails. The user's traffic is still counted. */
     private String credential(Resource<UserSpec, UserStatus> user) {
         try {
             return opener.open(user.key().specRow(), user.spec().credential());
@@ -202,7 +205,7 @@ final class Catalog {
                 : spec.usedOffsetBytes() + Math.min(room, spec.dataLimitBytes());
     }
 
-    /** Reads something again; an instance may be on another node then. */
+    /** Reloads an assigned resource, which may have moved to another node. */
     void thing(Resources resources, Key key) {
         replace(key, placing.of(resources, key).orElse(null));
     }

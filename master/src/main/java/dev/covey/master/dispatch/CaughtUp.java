@@ -7,24 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds back what rests on what was watched, until the watches have delivered all that the store
- * had when it was asked for: a master that lags behind its own store must not take back what an
- * agent was told by one that did not. Before that, until all that was there at the beginning has
- * been read. For one thread.
+ * Delays an action until the watches have caught up with the store, so that agents never get stale
+ * assignments. Before that, until all that was there at the beginning has been read. For one
+ * thread.
  */
 final class CaughtUp {
     private static final long NOT_LOADED = -1;
 
     private List<Watch> watches = List.of();
 
-    /** By watch, and last what was there at the beginning. */
+    /** The delivered revision of each watch; the last element tracks the initial load. */
     private long[] delivered = {NOT_LOADED};
 
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
 
     private record Waiting(long revision, Runnable what) {}
 
-    /** Everything up to a revision is being read; the rest comes by these watches. */
+    /** Starts tracking an initial load at {@code revision} and the watches that follow it. */
     void begin(List<Watch> following, long revision) {
         watches = List.copyOf(following);
         delivered = new long[watches.size() + 1];
@@ -33,17 +32,17 @@ final class CaughtUp {
         waiting.clear();
     }
 
-    /** Everything up to the revision of the beginning was read. */
+    /** Marks the initial load as complete. */
     void loaded() {
         delivered(watches.size(), Long.MAX_VALUE);
     }
 
-    /** Whether everything up to the revision of the beginning was read. */
+    /** Returns whether the initial load is complete. */
     boolean isLoaded() {
         return delivered[watches.size()] != NOT_LOADED;
     }
 
-    /** A watch, by its place, has delivered everything up to a revision. */
+    /** Records that the watch at this index has delivered everything up to a revision. */
     void delivered(int watch, long revision) {
         delivered[watch] = Math.max(delivered[watch], revision);
         List<Map.Entry<String, Waiting>> due =
@@ -60,7 +59,10 @@ final class CaughtUp {
         return Arrays.stream(delivered).allMatch(there -> there >= revision);
     }
 
-    /** Runs something once everything up to a revision was delivered; replaces its like. */
+    /**
+     * Runs an action once all watches reach a revision. Replaces a pending action with the same
+     * key.
+     */
     void then(String key, long revision, Runnable what) {
         if (isReached(revision)) {
             what.run();
@@ -70,7 +72,7 @@ final class CaughtUp {
         }
     }
 
-    /** Forgets what waits under a key. */
+    /** Cancels the pending action with this key. */
     void forget(String key) {
         waiting.remove(key);
     }

@@ -12,10 +12,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what a node says that it holds. Everything in it is a stranger's. */
+/** Parses the certificates that a node reports. Everything in it is a stranger's. */
 final class Certificates {
 
-    /** Its own, two of a console, and the authorities. */
+    /** The node certificate, two console certificates and the CAs. */
     private static final int MOST = 3 + Authorities.MOST;
 
     private static final int LONGEST = 16 << 10;
@@ -23,7 +23,7 @@ final class Certificates {
 
     private Certificates() {}
 
-    /** What it says, if the first certificate is that node's. */
+    /** Parses the report; empty unless the first certificate belongs to the node. */
     static Optional<ObservedCertificates> read(String node, String name, Held held) {
         try {
             List<X509Certificate> all =

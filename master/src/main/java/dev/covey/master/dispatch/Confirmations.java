@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds back what may only be said by one who leads, until a confirmation that began after it was
- * asked for. One confirmation serves all that wait. For one thread.
+ * Delays an action until a quorum has confirmed that this master still leads. One confirmation
+ * serves all that wait. For one thread.
  */
 final class Confirmations {
     private static final Logger LOG = LoggerFactory.getLogger(Confirmations.class);
     private static final Duration RETRY = Duration.ofMillis(200);
 
-    /** One confirmation serves all that came in within this time: thousands of agents are cheap. */
+    /** Minimum interval between confirmations, so that thousands of agents share one. */
     private static final Duration APART = Duration.ofMillis(10);
 
     private final Epoch epoch;
@@ -33,17 +33,17 @@ final class Confirmations {
         this.mailbox = mailbox;
     }
 
-    /** Runs something once leadership is confirmed; what waits under the same key is replaced. */
+    /** Runs an action once leadership is confirmed. Replaces a pending action with the same key. */
     void then(String key, Runnable what) {
         waiting.put(key, what);
     }
 
-    /** Forgets what waits under keys that begin with a prefix. */
+    /** Cancels pending actions whose keys start with a prefix. */
     void forget(String prefix) {
         waiting.keySet().removeIf(key -> key.startsWith(prefix));
     }
 
-    /** Begins a confirmation if something waits for one. */
+    /** Starts a confirmation if any action is pending. */
     void begin(long nanos) {
         if (asking || waiting.isEmpty() || nanos < notBefore) {
             return;
@@ -68,7 +68,7 @@ final class Confirmations {
         }
     }
 
-    /** What goes wrong for one must not keep the others waiting. */
+    /** Runs one action, isolating the others from its failure. */
     private static void run(String key, Runnable what) {
         try {
             what.run();

@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers what agents say. For one thread. */
+/** Handles the messages that agents send to the active master. For one thread. */
 final class Conversation {
     private static final Logger LOG = LoggerFactory.getLogger(Conversation.class);
     private static final int HEARTBEAT_MILLIS = 1000;
@@ -63,9 +63,9 @@ final class Conversation {
     private final Consumer<Session> welcomed;
 
     /**
-     * Answers in a room.
+     * Creates the handler.
      *
-     * @param welcomed tells a node what else it must know
+     * @param welcomed called after the welcome to send further initial messages
      */
     Conversation(
             Room room,
@@ -84,7 +84,7 @@ final class Conversation {
         this.masters = masters;
     }
 
-    /** Deals with one message. */
+    /** Handles one message from an agent. */
     void heard(Session session, FromAgent message) {
         session.heard = room.now().getAsLong();
         boolean greeting = message.getMessageCase() == FromAgent.MessageCase.REGISTER;
@@ -109,7 +109,7 @@ final class Conversation {
         }
     }
 
-    /** Nobody is let in, and nobody sent away forever, by one who may no longer lead. */
+    /** Confirms leadership first: a deposed master must not admit or permanently reject a node. */
     private void register(Session session, Register register) {
         room.confirmations()
                 .then(
@@ -145,7 +145,7 @@ final class Conversation {
         return KeyChange.fits(room.ports().store().view(), node, pin);
     }
 
-    /** Why a node is not known: after a forced recovery it may not have been removed at all. */
+    /** Explains why a node is unknown: it was removed, or dropped by a forced recovery. */
     private String gone(String node) {
         View view = room.ports().store().view();
         List<Recovery> all = Recovery.all(view);
@@ -181,7 +181,7 @@ final class Conversation {
         beat(session, register.getClockMillis());
     }
 
-    /** Begins to tell a node what it should have, once that is known. */
+    /** Starts sending a node's assignments once the catalog has caught up with the store. */
     private void feed(Session session, Consumer<Feed> begin) {
         room.caughtUp()
                 .then(
@@ -206,7 +206,7 @@ final class Conversation {
         old.refuse("replaced", "A newer session of this node replaced this one.", false, null);
     }
 
-    /** What happened to a node. */
+    /** Creates an event about a node. */
     static EventSpec about(Severity severity, String reason, String node, String text) {
         return new EventSpec(severity, reason, new Key(Kind.NODE, node).toString(), text);
     }
@@ -261,7 +261,7 @@ final class Conversation {
     private void beat(Session session, long clockMillis) {
         String node = session.node();
         Instant wall = Instant.ofEpochMilli(clockMillis);
-        // Not the step's: it may have begun long before this was sent, if the machine was paused.
+        // Read the clock again: the step's time is stale if the machine was paused.
         long nanos = room.ports().time().nanos();
         if (!node.equals(room.reign().self())
                 && room.member(node)

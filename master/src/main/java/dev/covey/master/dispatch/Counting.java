@@ -7,8 +7,8 @@ import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UsageSeen;
 
 /**
- * Takes traffic of agents to the ledger, and tells them what is counted. Batches wait while users
- * are still being read, and while a node has much to commit. For one thread.
+ * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait
+ * while users are still being read, and while a node has much to commit. For one thread.
  */
 final class Counting {
     private static final int MOST_USERS_A_BATCH = 1_000;
@@ -42,7 +42,7 @@ final class Counting {
         }
     }
 
-    /** Who is unknown is not counted, so everybody must be known; and others may come first. */
+    /** Returns whether users are still loading or the node's ledger is full. */
     private boolean mustWait(Session session) {
         return !room.caughtUp().isLoaded() || room.ledger().isFull(session.node());
     }
@@ -64,7 +64,7 @@ final class Counting {
         }
     }
 
-    /** Tells an agent what it need not keep any longer. */
+    /** Acknowledges committed usage, so that the agent can discard it. */
     void tellCounted(Session session) {
         room.ledger().committed(session.node()).all().stream()
                 .findFirst()
@@ -78,7 +78,7 @@ final class Counting {
         takeHeld(session);
     }
 
-    /** Counts batches that waited, as far as they need not any longer. */
+    /** Counts as many queued batches as possible. */
     void takeHeld(Session session) {
         while (!session.held.isEmpty() && !mustWait(session)) {
             count(session, session.held.remove());
@@ -89,7 +89,7 @@ final class Counting {
         }
     }
 
-    /** Lets the next message come, unless enough wait. */
+    /** Requests the next message, or applies back-pressure if the queue is full. */
     void goOn(Session session) {
         if (session.state == Session.State.CLOSED) {
             return;
@@ -100,13 +100,13 @@ final class Counting {
         }
     }
 
-    /** While users are read heartbeats must be heard behind all batches that an agent sends. */
+    /** The queue is longer while users load, so that usage batches do not block heartbeats. */
     private boolean isEnough(Session session) {
         int most = room.caughtUp().isLoaded() ? 1 : MOST_HELD;
         return session.held.size() >= most;
     }
 
-    /** A mark as it is told. */
+    /** Converts a usage mark to its wire form. */
     static dev.covey.wire.v1.UsageMark mark(UsageMark.Last last) {
         return dev.covey.wire.v1.UsageMark.newBuilder()
                 .setCoreEpoch(last.coreEpoch())

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Talks with the agents for one reign. A step machine: {@link #step} is called by one thread at a
- * time; all else may be called from any thread.
+ * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one
+ * thread at a time; all else may be called from any thread.
  */
 public final class Dispatch implements Loop.Step, Reception {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
@@ -47,10 +47,10 @@ public final class Dispatch implements Loop.Step, Reception {
                     Kind.NODE);
 
     /**
-     * What a dispatch works with.
+     * The dispatcher's dependencies.
      *
-     * @param decoded what was decoded of the store, by whomever
-     * @param group whether a node may still be a member of the masters' group
+     * @param decoded shared cache of decoded resources
+     * @param group whether a node may still be a Raft member
      */
     public record Ports(
             Store store,
@@ -63,7 +63,7 @@ public final class Dispatch implements Loop.Step, Reception {
             Signer signer) {}
 
     /**
-     * The reign it serves.
+     * The leader term that the dispatcher serves.
      *
      * @param self the node id of this master
      */
@@ -84,10 +84,10 @@ public final class Dispatch implements Loop.Step, Reception {
     private volatile boolean finished;
 
     /**
-     * Makes a dispatch; its first step reads the store.
+     * Creates a dispatcher; its first step reads the store.
      *
-     * @param wake called from any thread when a step would find something to do
-     * @param awake is told the id of each node that is heard from after a silence
+     * @param wake called from any thread when there is work for a step
+     * @param awake receives the id of each node whose heartbeats resume
      */
     public Dispatch(Reign reign, Ports ports, Ids ids, Runnable wake, Consumer<String> awake) {
         this.mailbox = new Mailbox(wake);
@@ -127,7 +127,7 @@ public final class Dispatch implements Loop.Step, Reception {
                         });
     }
 
-    /** Asks a node to do something, if it has a session. */
+    /** Sends a request to a node, if it has a session. */
     public void ask(String node, Errand errand) {
         mailbox.post(
                 () ->
@@ -140,7 +140,7 @@ public final class Dispatch implements Loop.Step, Reception {
                                                                 .setErrand(errand))));
     }
 
-    /** When nodes were heard from. */
+    /** Returns the heartbeat tracker. */
     public Heartbeats heartbeats() {
         return room.heartbeats();
     }
@@ -280,9 +280,7 @@ public final class Dispatch implements Loop.Step, Reception {
         }
     }
 
-    /**
-     * Changes were missed: everything is read again, and agents come back and say what they have.
-     */
+    /** Recovers from missed changes by reloading the store and making agents reconnect. */
     private void startOver() {
         room.sessions().all().forEach(Session::end);
         endWatches();
@@ -307,7 +305,7 @@ public final class Dispatch implements Loop.Step, Reception {
         }
     }
 
-    /** Ends the reign: agents are told to look for another master. The next step does it. */
+    /** Stops the dispatcher. The next step tells agents to find another master. */
     public void stop() {
         over = true;
         mailbox.post(() -> {});
@@ -319,7 +317,7 @@ public final class Dispatch implements Loop.Step, Reception {
         finished = true;
     }
 
-    /** Whether it was stopped and has sent everybody away. */
+    /** Returns whether the dispatcher has stopped and closed all sessions. */
     public boolean isFinished() {
         return finished;
     }

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Decides between two agent processes that speak for one node. The second one is a restart if the
- * first falls silent, and a copy of the disk if the first goes on. A machine that has the node's
- * address wins over one that has not; otherwise the first one wins. For one thread.
+ * Arbitrates between two agent processes that claim to be the same node. The second is a restart if
+ * the first goes silent, and a cloned disk if it does not. The machine with the node's address
+ * wins; otherwise the first one does. Not thread-safe.
  */
 final class DuplicateDetector {
 

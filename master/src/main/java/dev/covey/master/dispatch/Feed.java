@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Brings one agent to what its node should have, and keeps it there. For one thread.
+ * Streams assignments to one agent: a full set first, then deltas. For one thread.
  *
  * <p>A full set is walked through in order of user numbers while the catalog goes on changing: a
  * change behind the cursor is remembered and sent as a delta after the walk, one before it is met
@@ -36,7 +36,7 @@ final class Feed {
     private long cursor;
     private SetHash sent = SetHash.EMPTY;
 
-    /** What the agent has of each changed user: the hash of the item, or that of nothing. */
+    /** The item hash that the agent holds for each changed user; the empty hash if it has none. */
     private final Map<Long, SetHash> users = new LinkedHashMap<>();
 
     private final Map<String, SetHash> things = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ final class Feed {
                         .build();
     }
 
-    /** Begins with what the agent says it has; empty for nothing. */
+    /** Starts from the agent's reported set hash, which is empty if it has no assignments. */
     void start(ByteString applied) {
         if (!applied.isEmpty() && SetHash.from(applied).equals(catalog.hash(node))) {
             phase = Phase.LIVE;
@@ -62,7 +62,7 @@ final class Feed {
         }
     }
 
-    /** Sends everything from the beginning. */
+    /** Restarts with a full set. */
     void startOver() {
         phase = Phase.WALKING;
         cursor = -1;
@@ -71,26 +71,26 @@ final class Feed {
         things.clear();
     }
 
-    /** A user changed: what of it this node had before. */
+    /** Queues a changed user, given the hash that the agent holds for it. */
     void userChanged(long number, SetHash had) {
         if (phase == Phase.LIVE || (phase == Phase.WALKING && number <= cursor)) {
             users.putIfAbsent(number, had);
         }
     }
 
-    /** An inbound or an instance of this node changed: what of it the agent has. */
+    /** Queues a changed resource, given the hash that the agent holds for it. */
     void thingChanged(String key, SetHash had) {
         if (phase == Phase.LIVE || (phase == Phase.WALKING && cursor >= 0)) {
             things.putIfAbsent(key, had);
         }
     }
 
-    /** True if something is to be sent. */
+    /** Returns whether there is anything to send. */
     boolean hasMore() {
         return phase == Phase.WALKING || !users.isEmpty() || !things.isEmpty();
     }
 
-    /** Sends as much as the line takes. */
+    /** Sends until the stream applies back-pressure. */
     void pump() {
         while (phase != Phase.SILENT && hasMore() && line.ready()) {
             Assignments next = phase == Phase.WALKING ? walk() : delta();

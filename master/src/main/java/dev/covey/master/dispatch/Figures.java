@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Makes figures of what a heartbeat carries; what cannot be so is cut to what can. */
+/** Converts the metrics in a heartbeat, clamping impossible values. */
 final class Figures {
     private static final int MOST_USERS = 100_000;
     private static final int MOST_LINKS = 128;
@@ -27,14 +27,14 @@ final class Figures {
     private static final int LONGEST_NAME = 253;
 
     /**
-     * When a heartbeat came.
+     * The arrival time of a heartbeat.
      *
      * @param at cluster time
-     * @param clockAhead how far the node's wall clock is ahead of it, if that can be told
+     * @param clockAhead how far the node's wall clock is ahead of it, if known
      */
     record Moment(Instant at, Optional<Duration> clockAhead) {}
 
-    /** The figures of one node; inbounds that are not its own are left out. */
+    /** Parses a node's metrics, ignoring inbounds that are not assigned to it. */
     static Beat of(String node, Metrics metrics, Moment moment, Predicate<String> own) {
         List<Online> online =
                 metrics.getOnlineList().stream().filter(o -> own.test(o.getInbound())).toList();

@@ -14,20 +14,21 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Sums on their way into the store. Sent again unchanged until it is known what became of them.
+ * Traffic totals that are being committed to the store. Sent again unchanged until it is known what
+ * became of them.
  *
  * @param parts by node
  * @param deletions rows of users and nodes that are gone
  */
 record Flight(Map<NodeLedger, Part> parts, List<Change> deletions) {
     /**
-     * The sums of one node.
+     * One node's usage.
      *
-     * @param mark where its mark will be
+     * @param mark the node's usage mark after the commit
      */
     record Part(UsageMark mark, Map<Long, Sum> sums) {}
 
-    /** What each user's counter will be. */
+    /** Returns each user's counter after the commit. */
     Map<Long, Counter> counters(LongFunction<Counter> before) {
         Map<Long, Counter> counters = new TreeMap<>();
         for (Part part : parts.values()) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * When each node was last heard from, by the monotonic clock, and what its wall clock showed. Never
- * in the store: a new active master starts with nothing. Safe for use by many threads.
+ * Tracks each node's last heartbeat and clock offset. Kept in memory only, so a new active master
+ * starts empty. Thread-safe.
  */
 public final class Heartbeats {
     private record Beat(long nanos, Optional<Duration> ahead) {}
@@ -16,12 +16,15 @@ public final class Heartbeats {
 
     private final Map<String, Beat> beats = new ConcurrentHashMap<>();
 
-    /** When a node was last heard from in this reign, in nanoseconds of the monotonic clock. */
+    /** Returns when a node was last heard from in this leader term, in monotonic nanoseconds. */
     public Optional<Long> heard(String node) {
         return Optional.ofNullable(beats.get(node)).map(Beat::nanos);
     }
 
-    /** The same, of what only a node says that hears this master, too: not that it comes. */
+    /**
+     * Returns when a node last proved that it receives this master's messages. Registering does not
+     * count.
+     */
     public Optional<Long> hearing(String node) {
         return Optional.ofNullable(hearing.get(node));
     }
@@ -34,7 +37,7 @@ public final class Heartbeats {
         return Optional.ofNullable(beats.get(node)).flatMap(Beat::ahead);
     }
 
-    /** Returns when the node was heard from before. */
+    /** Records a heartbeat and returns the time of the previous one. */
     Optional<Long> beat(String node, long nanos, Optional<Duration> ahead) {
         Beat before = beats.put(node, new Beat(nanos, ahead));
         return Optional.ofNullable(before).map(Beat::nanos);

@@ -7,16 +7,15 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface Issuer {
     /**
-     * Issues a certificate for the key that a node has pinned, or for a new one if it is to replace
-     * that, and, if it asks for them and is to be a master, hands out the keys of one, encrypted to
-     * that key.
+     * Issues a certificate for a node's pinned key, or for its new key during a rotation. A node
+     * that is becoming a master can also request the master keys, encrypted to that key.
      *
      * @param signingRequest PKCS#10, DER
-     * @param masterKeys whether it asks for them
+     * @param masterKeys whether the node requests the master keys
      * @return the chain; a {@link dev.covey.model.ProblemException} for a refusal
      */
     CompletionStage<Renewed> renew(String node, byte[] signingRequest, boolean masterKeys);
 
-    /** A node shows that it has taken up the key which is to take the place of its pinned one. */
+    /** Called when a node proves that it has switched to its new key. */
     default void replaced(String node) {}
 }

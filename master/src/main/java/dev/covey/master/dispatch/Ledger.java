@@ -28,11 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts traffic exactly once. Batches are summed in memory; every ten seconds, or at once when a
- * user crosses a limit, the sums of all nodes go into one request: it asserts the mark of each
- * node, moves it to the last batch summed, and writes the counters, all at one revision. One
- * request is under way at a time. If its outcome is not known the same is tried again: either the
- * marks have moved, and it was counted, or they have not, and it was not. For one thread.
+ * Commits VPN users' traffic to the store exactly once. Batches are summed in memory and committed
+ * every ten seconds, or immediately when a user crosses a limit. One transaction checks each node's
+ * usage mark, advances it and writes the counters. Only one is in flight; if its outcome is unknown
+ * it is retried unchanged, and the marks show whether it was applied. Not thread-safe.
  */
 final class Ledger {
     private static final Logger LOG = LoggerFactory.getLogger(Ledger.class);
@@ -42,8 +41,8 @@ final class Ledger {
     private static final int MOST_NODES = 100;
 
     /**
-     * How many users of a node wait at most before a batch of as many more; both together and what
-     * a request has beside them stay below {@link dev.covey.runtime.store.Transaction#MAX_CHANGES}.
+     * Pending users per node at which batches wait. Twice this, plus the marks, must stay below
+     * {@link dev.covey.runtime.store.Transaction#MAX_CHANGES}.
      */
     private static final int MANY_USERS = 1_000;
 
@@ -56,7 +55,7 @@ final class Ledger {
     private final Map<String, NodeLedger> nodes = new HashMap<>();
     private final Map<Long, Counter> counters = new HashMap<>();
 
-    /** Weighted bytes taken in and not committed, by user. */
+    /** Uncommitted weighted bytes, by user. */
     private final Map<Long, Long> outstanding = new HashMap<>();
 
     private final Set<Change> deletions = new HashSet<>();
@@ -64,16 +63,16 @@ final class Ledger {
     private boolean asking;
     private boolean urgent;
 
-    /** When the oldest batch that is not on its way came in. */
+    /** Arrival time of the oldest batch not yet in a transaction. */
     private long oldest = Long.MAX_VALUE;
 
     private int failures;
     private long notBefore = Long.MIN_VALUE;
 
     /**
-     * Makes a ledger for one reign.
+     * Creates a ledger for one leader term.
      *
-     * @param counted is told the id of each node whose mark has moved in the store
+     * @param counted receives the id of each node whose mark has advanced in the store
      */
     Ledger(
             Epoch epoch,
@@ -90,7 +89,7 @@ final class Ledger {
         this.counted = counted;
     }
 
-    /** How far a node is counted in the store. */
+    /** Returns a node's committed usage mark. */
     UsageMark committed(String node) {
         return ledger(node).committed();
     }
@@ -105,7 +104,7 @@ final class Ledger {
                 });
     }
 
-    /** Takes a batch in. */
+    /** Adds a batch to the pending sums. */
     Taken take(String node, UsageBatch batch, int coefficientMilli, long nanos) {
         NodeLedger ledger = ledger(node);
         Taken taken =
@@ -144,7 +143,7 @@ final class Ledger {
         return counters.computeIfAbsent(number, n -> Counter.of(store.view(), n));
     }
 
-    /** A user is gone: its counter goes too. */
+    /** Deletes the counter of a deleted user. */
     void forgetUser(long number) {
         nodes.values().forEach(node -> node.forget(number));
         counters.remove(number);
@@ -152,20 +151,20 @@ final class Ledger {
         deletions.add(new Change.Delete(Counter.row(number)));
     }
 
-    /** A node is gone: its mark goes too. */
+    /** Deletes the mark of a deleted node. */
     void forgetNode(String node) {
         nodes.remove(node);
         deletions.add(new Change.Delete(UsageMark.row(node)));
     }
 
-    /** Forgets a counter whose user went while nobody watched. */
+    /** Deletes a counter if its user no longer exists. */
     void forgetOrphan(Row counter) {
         Counter.number(counter.key())
                 .filter(n -> catalog.account(n).isEmpty())
                 .ifPresent(this::forgetUser);
     }
 
-    /** Forgets marks whose node went while nobody watched. */
+    /** Deletes the marks of nodes that no longer exist. */
     void forgetMarks(View view, Set<String> nodeIds) {
         for (Row row : view.list(UsageMark.PREFIX)) {
             if (!nodeIds.contains(row.id())) {
@@ -174,7 +173,7 @@ final class Ledger {
         }
     }
 
-    /** Commits what is due. */
+    /** Commits pending usage if it is due. */
     void flush(long nanos) {
         if (asking || nanos < notBefore) {
             return;
@@ -193,7 +192,7 @@ final class Ledger {
                 || (oldest != Long.MAX_VALUE && nanos - oldest >= EVERY.toNanos());
     }
 
-    /** When something is due; empty if nothing waits. */
+    /** Returns the delay until the next commit; empty if none can be scheduled. */
     Optional<Duration> due(long nanos) {
         if (asking) {
             return Optional.empty();
@@ -263,7 +262,7 @@ final class Ledger {
         }
     }
 
-    /** A mark is not where it was: an earlier try was counted after all, or a mark was deleted. */
+    /** Handles a conflict: either an earlier attempt was committed, or a mark was deleted. */
     private void lookAgain(Flight going, Map<Long, Counter> totals) {
         View view = store.view();
         Map<NodeLedger, Flight.Part> left = new LinkedHashMap<>();

@@ -8,9 +8,9 @@ import dev.covey.runtime.store.Row;
 import java.util.List;
 
 /**
- * Reads all users at the beginning of a reign, a few at each step: so however many there are,
- * agents are let in and heard meanwhile. It reads what the store has by then; what changes where it
- * has been comes by the watches. For one thread.
+ * Loads users in small batches at the start of a leader term, so that agents can connect meanwhile.
+ * It reads what the store has by then; what changes where it has been comes by the watches. For one
+ * thread.
  */
 final class Loading {
     private static final int USERS_A_STEP = 25;
@@ -25,7 +25,7 @@ final class Loading {
         this.room = room;
     }
 
-    /** Reads some; returns whether everything was read. */
+    /** Loads one batch; returns whether loading is complete. */
     boolean step() {
         usersThere = usersThere || readUsers();
         return usersThere && judgeCounters();
@@ -41,7 +41,7 @@ final class Loading {
         return rows.size() < USERS_A_STEP;
     }
 
-    /** Users may have gone while nobody watched. */
+    /** Deletes orphaned counters in one batch; returns whether it was the last. */
     private boolean judgeCounters() {
         List<Row> rows = room.ports().store().view().list(Counter.PREFIX, counter, COUNTERS_A_STEP);
         for (Row row : rows) {

@@ -4,10 +4,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Brings what other threads have to say to the one thread of a step machine. Bounded by those who
- * post: one message of an agent at a time, one commit of a kind at a time; only changes of the
- * store are dropped beyond a bound, and then everything is read again. Safe for use by many
- * threads.
+ * Queues work from other threads for the dispatcher's thread. Bounded by those who post: one
+ * message of an agent at a time, one commit of a kind at a time; only changes of the store are
+ * dropped beyond a bound, and then everything is read again. Safe for use by many threads.
  */
 final class Mailbox {
     private static final int MOST_CHANGES = 10_000;
@@ -21,13 +20,13 @@ final class Mailbox {
         this.wake = wake;
     }
 
-    /** To be run by the next step. */
+    /** Queues a task for the next step. */
     void post(Runnable what) {
         posts.add(what);
         wake.run();
     }
 
-    /** To be run by the next step, or dropped if too many wait. */
+    /** Queues a store change, or drops it if the queue is full. */
     void postChange(Runnable what) {
         if (changes.get() >= MOST_CHANGES) {
             overflowed = true;
@@ -47,7 +46,7 @@ final class Mailbox {
         if (!overflowed) {
             return false;
         }
-        // Cleared only once seen: what is dropped from now on is noticed the next time.
+        // Cleared only after it was read, so a later drop is seen by the next call.
         overflowed = false;
         return true;
     }

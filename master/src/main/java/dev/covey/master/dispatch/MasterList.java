@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The masters that nodes may dial, as the store has them. */
+/** Builds the list of masters that nodes may connect to. */
 public final class MasterList {
     /**
-     * The list of a view, without signature. Its revision is that of the view, which every new
-     * active master raises with its claim. What leads to the active master, whichever it is, stands
-     * behind the addresses of each.
+     * Builds the unsigned list. It carries the view's revision, which rises with each new active
+     * master's claim. The stable addresses follow each master's own.
      */
     public static Masters of(Resources resources, Optional<String> active) {
         List<String> stable =
@@ -69,7 +68,7 @@ public final class MasterList {
         return MastersList.signed(list, signer.sign(MastersList.content(list)));
     }
 
-    /** Whether two lists name the same, whatever their revisions. */
+    /** Returns whether two lists are equal apart from revision and signature. */
     static boolean same(Masters a, Masters b) {
         return a.getMastersList().equals(b.getMastersList());
     }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/** What was counted on one node and is not yet committed. For one thread. */
+/** Accumulates one node's uncommitted VPN traffic and deduplicates its batches. Not thread-safe. */
 final class NodeLedger {
     private static final long MOST_BYTES_A_BATCH = 1L << 45;
 
@@ -24,7 +24,7 @@ final class NodeLedger {
         }
     }
 
-    /** What became of a batch. */
+    /** The result of adding a batch. */
     enum Taken {
         COUNTED,
         COUNTED_AFTER_GAP,
@@ -107,7 +107,7 @@ final class NodeLedger {
         return bytes / 1000 * coefficientMilli + bytes % 1000 * coefficientMilli / 1000;
     }
 
-    /** Hands over what is to be committed up to {@link #summed()}; new batches start a new sum. */
+    /** Returns and resets the sums up to {@link #summed()}. */
     Map<Long, Sum> handOver() {
         Map<Long, Sum> all = sums;
         sums = new HashMap<>();
@@ -115,7 +115,7 @@ final class NodeLedger {
         return all;
     }
 
-    /** The store has this mark now. */
+    /** Records that a mark was committed. */
     void committed(UsageMark mark, long revision) {
         committed = mark;
         rowRevision = revision;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node runs, its users aside.
+ * The workloads assigned to one node, excluding users.
  *
  * @param things by the key of their item
  * @param routes that its inbounds are in
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record NodeSet(Map<String, Thing> things, Set<String> routes, boolean serves) {
     static final NodeSet EMPTY = new NodeSet(Map.of(), Set.of(), false);
 
-    /** An inbound or an instance as its node is told of it. */
+    /** An assignment in wire form, with its hash. */
     record Thing(Item item, SetHash hash) {
         Thing(Item item) {
             this(item, SetHash.of(item));
@@ -30,7 +30,7 @@ record NodeSet(Map<String, Thing> things, Set<String> routes, boolean serves) {
         routes = Set.copyOf(routes);
     }
 
-    /** The set with something as it is now; null for gone. */
+    /** Returns a copy with an item replaced, or removed if null. */
     NodeSet with(String key, @Nullable Thing thing) {
         Map<String, Thing> all = new TreeMap<>(things);
         if (thing == null) {
@@ -47,7 +47,7 @@ record NodeSet(Map<String, Thing> things, Set<String> routes, boolean serves) {
         return new NodeSet(all, routes, serves);
     }
 
-    /** The hash of one thing; that of nothing if it is not here. */
+    /** Returns an item's hash, or the empty hash if it is absent. */
     SetHash hash(String key) {
         Thing thing = things.get(key);
         return thing == null ? SetHash.EMPTY : thing.hash();

@@ -14,14 +14,14 @@ import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MemberStatus;
 import java.util.Optional;
 
-/** The rows that keep what agents last said of what they run. */
+/** Converts the status that agents report for workloads into store rows. */
 final class Observations {
 
     private static final int MOST_MEMBERS = 1_000;
 
     private Observations() {}
 
-    /** The row of a thing, if nodes say anything of its kind. */
+    /** Returns a resource's observed-status row key, if agents report on its kind. */
     static Optional<String> row(Key thing) {
         return switch (thing.kind()) {
             case INBOUND -> Optional.of(ObservedInbound.row(thing.id()));
@@ -31,7 +31,7 @@ final class Observations {
         };
     }
 
-    /** What a node says of a thing that is on it. */
+    /** Converts a node's report on a resource to a row write. */
     static Change put(String node, Key thing, ItemStatus said) {
         String why = ObservedNode.cut(said.getWhy());
         return switch (thing.kind()) {

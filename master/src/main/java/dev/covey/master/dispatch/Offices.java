@@ -3,7 +3,7 @@ package dev.covey.master.dispatch;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Office;
 
-/** Tells nodes what they are to the masters, and again when that has changed. For one thread. */
+/** Sends each node its role whenever that changes. For one thread. */
 final class Offices {
     private final Room room;
 
@@ -11,7 +11,7 @@ final class Offices {
         this.room = room;
     }
 
-    /** Tells all of whom it has changed. Said only once it is confirmed that this one leads. */
+    /** Sends changed role assignments after confirming leadership. */
     void look() {
         for (Session session : room.sessions().open()) {
             if (!of(session).equals(session.office)) {
@@ -20,13 +20,13 @@ final class Offices {
         }
     }
 
-    /** Tells one, for whom leadership has just been confirmed. */
+    /** Sends a node its role assignment. Leadership must have just been confirmed. */
     void tell(Session session) {
         session.office = of(session);
         session.send(FromMaster.newBuilder().setOffice(session.office));
     }
 
-    /** A node that neither is a master nor was one last is not looked for in the group. */
+    /** Builds a node's role assignment. Only current and recent masters are looked up in Raft. */
     private Office of(Session session) {
         String node = session.node();
         boolean master = room.member(node).filter(n -> n.spec().master()).isPresent();

@@ -2,14 +2,14 @@ package dev.covey.master.dispatch;
 
 import dev.covey.model.Sealed;
 
-/** Opens secrets of the store. Safe for use by many threads. */
+/** Decrypts sealed secrets from the store. Safe for use by many threads. */
 @FunctionalInterface
 public interface Opener {
     /**
-     * The secret.
+     * Returns the plaintext.
      *
-     * @param row the key of the row that it stands in
-     * @throws dev.covey.model.ProblemException if it cannot be opened
+     * @param row the key of the row that holds the secret
+     * @throws dev.covey.model.ProblemException if it cannot be unsealed
      */
     String open(String row, Sealed secret);
 }

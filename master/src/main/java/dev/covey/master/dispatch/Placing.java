@@ -41,22 +41,22 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which node something runs on, and what that node is told of it. */
+/** Builds the assignment that a node receives for a resource. */
 record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Placing.class);
 
-    /** What runs on nodes. */
+    /** The resource kinds that are assigned to nodes. */
     static final List<Kind> KINDS =
             List.of(Kind.INBOUND, Kind.INSTANCE, Kind.LOAD_BALANCER, Kind.SEGMENT);
 
-    /** The variable by which an instance knows where its published ports are. */
+    /** The environment variable with the host of an instance's published ports. */
     private static final String HOST = "COVEY_HOST";
 
-    /** Something on its node. */
+    /** An assignment and its node. */
     record Placed(String node, Item item) {}
 
-    /** Empty if there is no such thing, it has no node yet, or a secret of it cannot be opened. */
+    /** Returns a resource's assignment; empty if it is missing, unplaced or cannot be unsealed. */
     Optional<Placed> of(Resources resources, Key key) {
         try {
             return switch (key.kind()) {
@@ -179,7 +179,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                 .map(node -> new Placed(node, known(instance, resources)));
     }
 
-    /** An instance is never left out: its worker would take it for deleted, disk and all. */
+    /** Always returns an item: a worker would delete an omitted instance, including its disk. */
     private Item known(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
         try {
             return item(instance, resources);

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renews the certificates of nodes, and writes down which ones they hold. For one thread. */
+/**
+ * Handles nodes' certificate renewal requests and records the certificates they hold. Not
+ * thread-safe.
+ */
 final class Renewals {
     private static final Logger LOG = LoggerFactory.getLogger(Renewals.class);
 
@@ -25,7 +28,7 @@ final class Renewals {
         this.mailbox = mailbox;
     }
 
-    /** A node says what it holds. */
+    /** Records the certificates that a node reports. */
     void held(Session session, Held held) {
         String node = session.node();
         Optional<String> name = room.member(node).map(Resource::name);
@@ -43,7 +46,7 @@ final class Renewals {
                                         null));
     }
 
-    /** A node asks for a new certificate. */
+    /** Handles a renewal request after confirming leadership. */
     void asked(Session session, Renewal renewal) {
         room.confirmations()
                 .then(

@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rows that agents' reports make, batched: while one transaction is under way the next one gathers.
- * Each row has its latest content only; what is in the store already is not written. For one
- * thread.
+ * Writes agents' reports to the store in batches, one transaction at a time. Each row has its
+ * latest content only; what is in the store already is not written. For one thread.
  */
 final class Reports {
     private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
@@ -47,17 +46,20 @@ final class Reports {
         this.mailbox = mailbox;
     }
 
-    /** A row shall be so. */
+    /** Queues a row change, replacing any pending change of that row. */
     void write(Change change) {
         rows.put(change.key(), change);
     }
 
-    /** Runs something once all that was written before is in the store; replaces its like. */
+    /**
+     * Runs an action once all queued changes are committed. Replaces a pending action with the same
+     * key.
+     */
     void then(String key, Runnable what) {
         after.put(key, what);
     }
 
-    /** Commits what has gathered. */
+    /** Commits the queued changes. */
     void flush(long nanos) {
         if (asking || nanos < notBefore || (rows.isEmpty() && after.isEmpty())) {
             return;
@@ -113,7 +115,7 @@ final class Reports {
         told.forEach(after::putIfAbsent);
     }
 
-    /** When something is due; empty if nothing waits. */
+    /** Returns the delay until the next commit; empty if none can be scheduled. */
     Optional<Duration> due(long nanos) {
         return asking || (rows.isEmpty() && after.isEmpty())
                 ? Optional.empty()

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * What the parts of a dispatch share. For one thread.
+ * The state and dependencies that the dispatcher's components share. For one thread.
  *
  * @param now the monotonic clock at the present step
  * @param awake is told the id of each node that is heard from after a silence
@@ -40,7 +40,7 @@ record Room(
         Heartbeats heartbeats) {
     private static final int MOST_SINGLETONS = 1_000;
 
-    /** What the store says now. */
+    /** Returns the current resources in the store. */
     Resources resources() {
         return new Resources(ports.store().view(), ports.decoded());
     }
@@ -57,8 +57,8 @@ record Room(
     }
 
     /**
-     * Which singletons may run on, on their node. Asks the store and not the catalog, which is a
-     * little older: what has been withdrawn there is never confirmed again.
+     * Returns the singletons whose leases may be renewed on this node. Reads the store because the
+     * catalog may lag, and a revoked lease must never be renewed.
      */
     List<String> confirmed(String node, List<String> singletons) {
         if (singletons.isEmpty()) {
@@ -77,7 +77,7 @@ record Room(
                 .toList();
     }
 
-    /** Writes down what happened. */
+    /** Queues an event for writing. */
     void event(EventSpec event) {
         Instant time = ports.time().now();
         String id = Ordered.id(time, ids);

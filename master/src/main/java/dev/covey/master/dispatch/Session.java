@@ -16,11 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One agent's session. It is all or nothing: what goes wrong ends it. For one thread. */
+/**
+ * The active master's state for one agent connection. Any error closes the whole session. Not
+ * thread-safe.
+ */
 final class Session {
     private static final int MOST_RIVALS = 64;
 
-    /** How far it has come. */
+    /** The session's lifecycle state. */
     enum State {
         GREETING,
         OPEN,
@@ -48,16 +51,16 @@ final class Session {
     /** When other processes first registered as this node, by boot id. */
     private final LinkedHashMap<String, Long> rivals = new LinkedHashMap<>();
 
-    /** What the node was last told that it is to the masters. */
+    /** The role assignment last sent to the node. */
     @Nullable Office office;
 
-    /** What the node was last told of authorities and its key. */
+    /** The trusted CAs and key rotation request last sent to the node. */
     Trust trust = Trust.getDefaultInstance();
 
     /** Batches that wait until they can be counted, oldest first. */
     final Deque<UsageBatch> held = new ArrayDeque<>();
 
-    /** Whether nothing more is heard until fewer batches wait. */
+    /** Whether reading is paused for back-pressure. */
     boolean paused;
 
     Session(String id, Line line, Epoch epoch, Catalog catalog) {
@@ -86,7 +89,7 @@ final class Session {
         return caller().node();
     }
 
-    /** The key of something that waits on behalf of this session. */
+    /** Returns the key for a deferred action of this session. */
     String key(String what) {
         return "session/" + id + "/" + what;
     }
@@ -101,7 +104,7 @@ final class Session {
         }
     }
 
-    /** Says why and ends. */
+    /** Sends a refusal and closes the session. */
     void refuse(String code, String message, boolean forEver, @Nullable Masters masters) {
         Refused.Builder refused =
                 Refused.newBuilder().setCode(code).setMessage(message).setForEver(forEver);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The sessions there are; at most one open session a node. For one thread. */
+/** Tracks agent sessions, with at most one open session for each node. For one thread. */
 final class Sessions {
     private final Map<String, Session> all = new LinkedHashMap<>();
     private final Map<String, Session> open = new HashMap<>();
@@ -19,7 +19,7 @@ final class Sessions {
         all.put(session.id, session);
     }
 
-    /** Opens a session; returns the one it takes the place of. */
+    /** Opens a session and returns the one it replaces. */
     Optional<Session> open(Session session) {
         session.state = Session.State.OPEN;
         return Optional.ofNullable(open.put(session.node(), session));
@@ -36,24 +36,24 @@ final class Sessions {
         return Optional.ofNullable(open.get(node));
     }
 
-    /** The feed of a session, to be changed; it is pumped at the end of the step. */
+    /** Returns a session's feed and marks it for flushing at the end of the step. */
     Feed touch(Session session) {
         touched.add(session);
         return session.feed();
     }
 
-    /** Sends what changed as far as the lines take it; they call when they can take more. */
+    /** Flushes the changed feeds as far as flow control allows. */
     void pump() {
         touched.stream().filter(Session::isOpen).forEach(s -> s.feed().pump());
         touched.clear();
     }
 
-    /** All open ones. */
+    /** Returns the open sessions. */
     Collection<Session> open() {
         return open.values();
     }
 
-    /** All, whatever their state; a copy. */
+    /** Returns a copy of all sessions in any state. */
     List<Session> all() {
         return List.copyOf(all.values());
     }

@@ -6,6 +6,6 @@ package dev.covey.master.dispatch;
  */
 @FunctionalInterface
 public interface Signer {
-    /** The signature. */
+    /** Returns the signature of the content. */
     byte[] sign(byte[] content);
 }

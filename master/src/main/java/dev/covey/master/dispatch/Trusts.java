@@ -12,10 +12,7 @@ import dev.covey.wire.v1.Trust;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Tells nodes whom to believe and whether to replace their keys, and again when that has changed.
- * For one thread.
- */
+/** Sends nodes the trusted CAs and key rotation requests whenever they change. For one thread. */
 final class Trusts {
     private final Room room;
     private long read = -1;
@@ -25,7 +22,7 @@ final class Trusts {
         this.room = room;
     }
 
-    /** Tells all for whom it has changed. Said only once it is confirmed that this one leads. */
+    /** Sends changed trust bundles after confirming leadership. */
     void look() {
         View view = room.ports().store().view();
         Set<String> changing =
@@ -48,7 +45,7 @@ final class Trusts {
                 .isPresent();
     }
 
-    /** Tells one, for whom leadership has just been confirmed. */
+    /** Sends a node its trust bundle if changed. Leadership must have just been confirmed. */
     void tell(Session session) {
         View view = room.ports().store().view();
         Trust now = of(session.node(), KeyChange.of(view, session.node()).isPresent(), view);

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Brings changes of the store to the catalog, and from there to the agents concerned. */
+/** Applies store changes to the assignment catalog and notifies the affected agents. */
 final class Updates {
     private static final List<Kind> FOLLOWED =
             List.of(
@@ -47,18 +47,18 @@ final class Updates {
         this.loading = new Loading(room);
     }
 
-    /** The masters as nodes are told of them. */
+    /** Returns the signed master list sent to nodes. */
     Masters masters() {
         long written =
                 room.resources().view().get(ClusterTrust.ROW).map(Row::modRevision).orElse(0L);
         if (written != signedUnder) {
-            signedUnder = written; // who believes the new authority only must believe the list, too
+            signedUnder = written; // re-sign for nodes that trust only the new CA
             masters = MasterList.signed(masters, room.ports().signer());
         }
         return masters;
     }
 
-    /** Reads what there is little of; {@link #loadMore} reads the rest. */
+    /** Loads everything except users, which {@link #loadMore} loads. */
     void load() {
         Resources resources = room.resources();
         room.catalog().loadThings(resources);
@@ -69,12 +69,12 @@ final class Updates {
         loading = new Loading(room);
     }
 
-    /** Reads some more of everything; returns whether that was the last. */
+    /** Loads the next batch; returns whether loading is complete. */
     boolean loadMore() {
         return loading.step();
     }
 
-    /** Reports on what went while nobody watched. */
+    /** Deletes reports about resources that no longer exist. */
     private void forgetReports(View view, Set<String> nodes) {
         forgetReports(view.list(ObservedInbound.PREFIX), Kind.INBOUND);
         forgetReports(view.list(ObservedInstance.PREFIX), Kind.INSTANCE);
@@ -95,7 +95,7 @@ final class Updates {
         }
     }
 
-    /** Those of removed nodes are shown until they have expired. */
+    /** Deletes the certificate reports of removed nodes once they have expired. */
     private void forgetCertificates(View view, Set<String> nodes) {
         Instant now = room.ports().time().now();
         for (Row row : view.list(ObservedCertificates.PREFIX)) {
@@ -105,7 +105,7 @@ final class Updates {
         }
     }
 
-    /** The specification or status of some resources changed. */
+    /** Applies changes of these spec and status rows. */
     void changed(List<String> rows) {
         Set<Key> keys = new TreeSet<>();
         for (String row : rows) {
@@ -200,7 +200,7 @@ final class Updates {
         }
     }
 
-    /** The thing itself, and the users of access groups that reach the node now or no longer. */
+    /** Queues a changed item, and the users who gain or lose access to the node through it. */
     private void thingChanged(String node, String name, NodeSet before) {
         NodeSet now = room.catalog().node(node);
         room.sessions().of(node).ifPresent(s -> thingChanged(s, name, before, now));

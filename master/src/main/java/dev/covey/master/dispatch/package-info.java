@@ -1,14 +1,13 @@
 /**
- * Sessions of agents with the active master: the server's half of the agent protocol.
+ * The active master's side of the agent protocol.
  *
- * <p>{@link dev.covey.master.dispatch.Dispatch} is a step machine that serves one reign. It
- * computes what each node should have from the store, sends it whole once and then as deltas, turns
- * reports into rows, sums up traffic and commits it exactly once, and answers heartbeats only after
- * this master confirmed that it still leads.
+ * <p>{@link dev.covey.master.dispatch.Dispatch} is a step machine that runs for one leader term. It
+ * computes each node's assignments, sends a full set and then deltas, stores reports, commits
+ * traffic exactly once, and acknowledges heartbeats only after confirming leadership.
  *
- * <p>What a node should have is never stored: users are kept once, by access group, with their
- * bytes and hashes shared by all nodes, so that a change of one user costs each node a few
- * operations and a new active master resumes a hundred workers without sending them anything.
+ * <p>Assignments are never stored. Users are held once, by access group, with hashes shared by all
+ * nodes. A user change therefore costs a few operations per node, and a new active master resends
+ * nothing to workers that are up to date.
  */
 @NullMarked
 package dev.covey.master.dispatch;

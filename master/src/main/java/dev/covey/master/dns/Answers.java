@@ -23,15 +23,14 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * Answers questions about one zone with authority and about nothing else (RFC 1034, 1035, negative
- * answers by RFC 2308, EDNS by RFC 6891). It never asks anybody, and adds nothing to an answer that
- * was not asked for, so that answers are short. For one question.
+ * Answers one DNS query authoritatively for the cluster's zone (RFC 1034 and 1035; negative answers
+ * RFC 2308; EDNS RFC 6891). It never recurses and keeps responses minimal.
  *
- * @param serial rises with each change of the records
+ * @param serial increases whenever the records change
  */
 record Answers(String zone, ZoneRecords records, long serial) {
 
-    /** Short, since it is how long clients dial a master that is gone. */
+    /** Short, because clients keep dialling a lost master for this long. */
     private static final int TTL_SECONDS = 10;
 
     private static final int LARGEST_OVER_UDP = 512;
@@ -40,10 +39,10 @@ record Answers(String zone, ZoneRecords records, long serial) {
     private static final int BADVERS = 16;
 
     /**
-     * The answer to a packet.
+     * Returns the response to a packet.
      *
-     * @param most bytes that it may have
-     * @return empty for what is not even a question: nobody may be made to hear from us by it
+     * @param most maximum response size in bytes
+     * @return empty if the packet is not a query, to prevent reflection attacks
      */
     Optional<byte[]> answer(byte[] packet, int most) {
         Message question;
@@ -64,7 +63,7 @@ record Answers(String zone, ZoneRecords records, long serial) {
         return Optional.of(answer.toWire(most));
     }
 
-    /** An answer that says no more than to ask again over TCP, where senders cannot be forged. */
+    /** Returns a truncated response, which makes the client retry over TCP. */
     static Optional<byte[]> askByTcp(byte[] packet) {
         try {
             Message question = new Message(packet);

@@ -26,15 +26,15 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/** One name in one DNS server, over TCP. Blocks; for one thread. */
+/** Sends dynamic updates for one name to a DNS server over TCP. Blocks; for one thread. */
 final class Nameserver {
 
-    /** Short, since it is how long clients dial a master that is gone. */
+    /** Short, because clients keep dialling a lost master for this long. */
     static final int TTL_SECONDS = 30;
 
     private static final Duration LONGEST = Duration.ofSeconds(5);
 
-    /** A name of its own, so that no other text of the cluster's name is touched. */
+    /** The label of the fencing TXT record, separate so that other TXT records are untouched. */
     private static final String MARK = "_covey";
 
     private final DnsName settings;
@@ -46,14 +46,14 @@ final class Nameserver {
     }
 
     /**
-     * What the server has.
+     * The current state on the DNS server.
      *
-     * @param zone that the name is in
-     * @param marks of the last update, as a zone file would have them
+     * @param zone the zone containing the name
+     * @param marks fencing TXT values of the last update, in zone file syntax
      */
     record Found(Name zone, List<String> marks) {}
 
-    /** Asks the server, which must know the key and the zone. */
+    /** Looks up the zone and the fencing record, which also verifies the key. */
     Found find() {
         Message answer = ask(Message.newQuery(question(name(""), Type.SOA)));
         Name zone =
@@ -73,7 +73,7 @@ final class Nameserver {
         return new Found(zone, marks);
     }
 
-    /** Gives the name these addresses and no others, unless somebody else did meanwhile. */
+    /** Replaces the name's addresses, unless the fencing record has changed since the lookup. */
     void replace(Found found, List<String> addresses, String mark) {
         Name name = name("");
         Update update = new Update(found.zone());
@@ -94,7 +94,7 @@ final class Nameserver {
         ask(update);
     }
 
-    /** The update is void unless the server still has this text. */
+    /** Makes the update conditional on this TXT value. */
     private void present(Update update, String text) {
         try {
             update.present(name(MARK), Type.TXT, text);

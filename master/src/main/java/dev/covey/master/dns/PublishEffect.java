@@ -4,7 +4,7 @@ import dev.covey.runtime.control.Effect;
 import java.util.List;
 
 /**
- * A DNS server is told which addresses a name has; without any, it forgets the name.
+ * Sets the addresses of a DNS name, or deletes the name if there are none.
  *
  * @param row that stands for it
  * @param addresses literal ones, IPv4 and IPv6
@@ -25,7 +25,7 @@ public record PublishEffect(
         return "dns-name %s %s %d".formatted(name, epoch, number);
     }
 
-    /** What the server keeps beside the name, so that it takes no update that comes too late. */
+    /** Returns the fencing TXT value that makes the server reject stale updates. */
     String mark() {
         return "covey epoch=%s update=%d".formatted(epoch, number);
     }

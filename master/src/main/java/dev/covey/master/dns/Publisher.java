@@ -12,21 +12,19 @@ import dev.covey.runtime.store.Store;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/**
- * Tells the cluster's DNS server what the cluster's name leads to. Safe for use by many threads.
- */
+/** Publishes the cluster's addresses to its DNS server. Safe for use by many threads. */
 public final class Publisher {
 
     private final Opener opener;
 
-    /** Opens the keys of servers that way. */
+    /** Creates a publisher that unseals TSIG keys with {@code opener}. */
     public Publisher(Opener opener) {
         this.opener = opener;
     }
 
     /**
-     * Carries out {@link PublishEffect}s. An update holds only if the server has the mark that was
-     * read before the leadership was confirmed: what a deposed master sends late is refused there.
+     * Returns the executor for {@link PublishEffect}s. Each update is conditional on the fencing
+     * record read before leadership was confirmed, so a deposed master's late update is rejected.
      */
     public Effector effector(Executor threads, Store store) {
         return Effector.blocking(
@@ -52,7 +50,7 @@ public final class Publisher {
         return "told " + settings.get().server();
     }
 
-    /** Refuses settings with which the server would refuse an update, as far as it says so. */
+    /** Throws if the DNS server does not accept the key or does not serve the zone. */
     public void check(DnsName settings, String secret) {
         new Nameserver(settings, secret).find();
     }

@@ -7,17 +7,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * How much each network is answered over UDP, where whoever asks may pretend to be another: a
- * victim hears from each master no more than {@link #MOST} short packets a second. For one thread.
+ * Limits UDP responses to {@link #MOST} a second for each network, against reflection attacks. For
+ * one thread.
  */
 final class Restraint {
 
-    /** Answers a second and network (/24 of IPv4, /56 of IPv6). */
+    /** Responses per second per network (IPv4 /24, IPv6 /56). */
     static final int MOST = 50;
 
-    /**
-     * Full answers a second to all networks; the rest are sent to TCP, where nobody can pretend.
-     */
+    /** Full responses per second overall; further clients are redirected to TCP. */
     static final int MOST_IN_TOTAL = 2_000;
 
     /** Networks share counters by a hash, so that forged senders cannot fill a table. */
@@ -38,10 +36,10 @@ final class Restraint {
         this.began = clock.nanos();
     }
 
-    /** What is still due to somebody in this second. */
+    /** How to respond to a query under the rate limit. */
     enum Due {
         ANSWER,
-        /** As short as the question: who is real asks again over TCP. */
+        /** A truncated response no larger than the query; real clients retry over TCP. */
         HINT,
         NOTHING
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** One address on which DNS questions come in, by UDP and TCP (RFC 1035, 7766). */
+/** Receives DNS queries on one address over UDP and TCP (RFC 1035, 7766). */
 final class ZoneDoor implements AutoCloseable {
 
     private static final int SMALL = 512;
@@ -36,7 +36,7 @@ final class ZoneDoor implements AutoCloseable {
     private final ServerSocket connections;
     private final CountDownLatch taken = new CountDownLatch(2);
 
-    /** Says what a packet is answered with, in at most so many bytes. */
+    /** Builds the response to a packet within a size limit. */
     @FunctionalInterface
     interface Answering {
         Optional<byte[]> answer(byte[] packet, int most);
@@ -72,11 +72,11 @@ final class ZoneDoor implements AutoCloseable {
         }
     }
 
-    /** Fails if one could not be opened there. */
+    /** Throws unless both the UDP and the TCP port can be bound. */
     static void tryOut(InetSocketAddress at) throws IOException {
         try (DatagramSocket _ = new DatagramSocket(at);
                 ServerSocket _ = new ServerSocket(at.getPort(), 1, at.getAddress())) {
-            // Both could be had.
+            // Both ports are free.
         }
     }
 
@@ -99,7 +99,7 @@ final class ZoneDoor implements AutoCloseable {
                             new DatagramPacket(bytes, bytes.length, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
-                // It was closed, or whoever asked is gone: the next one may not be.
+                // The socket was closed or the client is unreachable; the loop decides.
             }
         }
     }
@@ -123,14 +123,14 @@ final class ZoneDoor implements AutoCloseable {
         }
     }
 
-    /** The port is free afterwards: a socket keeps it while a thread waits in it. */
+    /** Closes the sockets and waits for the reader threads, which would keep the port bound. */
     @Override
     public void close() {
         packets.close();
         try {
             connections.close();
         } catch (IOException e) {
-            // It is closed whatever it says.
+            // The socket is closed regardless.
         }
         try {
             boolean _ = taken.await(IDLE_MILLIS, TimeUnit.MILLISECONDS);

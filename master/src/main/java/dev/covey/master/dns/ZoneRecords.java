@@ -17,18 +17,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the cluster's own zone has: its own name leads to the masters that are ready, {@code
- * masters} to all of them, {@code active} to the active one, the name of each node to that, and
- * that of each elastic cluster to the workers that lead to its instances.
+ * Builds the records of the cluster's DNS zone: the apex (ready masters), {@code masters}, {@code
+ * active}, each node, and each elastic cluster's load balancers.
  *
  * @param active node id, if one is known
  */
 record ZoneRecords(Resources resources, Optional<String> active) {
 
-    /** The zone's name server, whose addresses the parent zone has, so it changes least. */
+    /**
+     * The label of the zone's name server. It ignores readiness, to match the parent's glue
+     * records.
+     */
     static final String MASTERS = "masters";
 
-    /** An answer of that many fits into the smallest packet. */
+    /** Maximum addresses per response, to fit a 512-byte packet. */
     private static final int MOST = 16;
 
     private static final Pattern LITERAL =
@@ -79,7 +81,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
         return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent();
     }
 
-    /** What users dial, or else other nodes; names in place of addresses cannot be answered. */
+    /** Returns the node's public IP address, or else a link's. Host names cannot be served. */
     private static Optional<String> address(NodeSpec node) {
         return Stream.concat(
                         Stream.of(node.publicAddress(), node.address()),

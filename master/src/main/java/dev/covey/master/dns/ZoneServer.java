@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This master's answers for the cluster's own zone, on the addresses of its links: what comes from
- * one of several must be answered from the same. {@link #look} is for one thread.
+ * Serves the cluster's DNS zone, with one listener for each link so that replies come from the
+ * queried address. {@link #look} is for one thread.
  */
 public final class ZoneServer implements AutoCloseable {
 
@@ -36,10 +36,10 @@ public final class ZoneServer implements AutoCloseable {
     private Optional<Place> served = Optional.empty();
     private String trouble = "";
 
-    /** Where a zone is answered for. */
+    /** A zone and the addresses it is served on. */
     private record Place(DnsZone zone, Set<String> addresses) {}
 
-    /** Answers out of a store, as the node {@code self}. */
+    /** Creates the DNS server of the node {@code self}. */
     public ZoneServer(Store store, String self, Tasks threads, Clock clock) {
         this.store = store;
         this.self = self;
@@ -47,7 +47,7 @@ public final class ZoneServer implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Begins, ends or moves as the settings say by now. */
+    /** Starts, stops or rebinds the listeners to match the current settings. */
     public synchronized void look() {
         Optional<Place> wanted = wanted();
         if (wanted.equals(served)) {
@@ -106,7 +106,7 @@ public final class ZoneServer implements AutoCloseable {
                                         .answer(packet, most));
     }
 
-    /** Refuses a port that somebody else has on this machine. */
+    /** Throws if another process uses the port on this machine. */
     public synchronized void check(int port) {
         if (served.filter(place -> place.zone().port() == port).isPresent()) {
             return;

@@ -20,17 +20,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
-/** Has nodes do errands, on the active master. Safe from any thread; blocks. */
+/**
+ * Sends requests such as logs and exec from the active master to nodes. Safe from any thread;
+ * blocks.
+ */
 public final class Errands implements Answers {
 
-    /** Longer than an instance may take to stop before it is started again. */
+    /** Longer than an instance may take to stop during a restart. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
 
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
 
     private static final int SECRET_BYTES = 16;
 
-    /** The most at once, of all who ask. */
+    /** Maximum number of pending requests. */
     private static final int MOST = 500;
 
     private final BiConsumer<String, Errand> session;
@@ -41,9 +44,9 @@ public final class Errands implements Answers {
     private record Waiting(String node, CompletableFuture<Begun> begun) {}
 
     /**
-     * An errand that is being done. Who asked closes it.
+     * A node request in progress. The caller must close it.
      *
-     * @param first what the node said first
+     * @param first the node's first reply
      */
     public record Begun(Said first, Exchange<Said, Told> exchange) implements AutoCloseable {
         @Override
@@ -53,9 +56,9 @@ public final class Errands implements Answers {
     }
 
     /**
-     * Asks by sessions.
+     * Creates the broker.
      *
-     * @param session says something to a node, if it has one
+     * @param session sends a request over a node's session, if it has one
      */
     public Errands(BiConsumer<String, Errand> session, Tasks tasks, Ids ids) {
         this.session = session;
@@ -64,9 +67,9 @@ public final class Errands implements Answers {
     }
 
     /**
-     * Has a node do something; returns once it has begun, or is done.
+     * Sends a request to a node and waits for its first reply.
      *
-     * @throws ProblemException if it cannot, or does not answer
+     * @throws ProblemException if the node reports a failure or does not reply
      */
     public Begun ask(String node, Errand.Builder errand) {
         if (waiting.size() >= MOST) {
@@ -105,7 +108,7 @@ public final class Errands implements Answers {
         tasks.execute(() -> match(node, exchange));
     }
 
-    /** Only who was asked may answer. */
+    /** Matches a reply stream to its request, accepting it only from the node that was asked. */
     private void match(String node, Exchange<Said, Told> exchange) {
         try {
             Optional<Said> first = exchange.next(NAMED_WITHIN);

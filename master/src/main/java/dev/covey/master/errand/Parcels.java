@@ -21,16 +21,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Brings images from workers to the masters. */
+/** Receives images that workers upload to the masters. */
 public record Parcels(Errands errands, Steps steps, Blobs images) {
 
-    /** What people see of it. */
+    /** The stage name shown to users. */
     static final String STAGE = "Upload it to the masters";
 
     private static final Duration LOOK = Duration.ofSeconds(5);
     private static final int PIECES_BETWEEN_LOOKS = 256;
 
-    /** Has a worker make an image, which is called so from then on. */
+    /** Asks a worker to produce an image and stores it under {@code name}. */
     void fetch(JobContext context, String node, Errand.Builder errand, String name)
             throws InterruptedException, IOException {
         try (Errands.Begun worker = errands.ask(node, errand)) {
@@ -75,7 +75,7 @@ public record Parcels(Errands errands, Steps steps, Blobs images) {
         }
     }
 
-    /** The next thing the worker says; looks now and then whether anybody still wants it. */
+    /** Waits for the worker's next message, checking periodically for cancellation. */
     private static Said heard(JobContext context, Errands.Begun worker)
             throws InterruptedException {
         Optional<Said> said = worker.exchange().next(LOOK);

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Gets an image from a registry, by one worker for all: so the others need not reach the registry,
- * and all run the same, whatever becomes of it there. One that is left half-way is begun again.
+ * Pulls an image from a registry through one worker, so that all workers run the same copy. One
+ * that is left half-way is begun again.
  */
 public record PullJob(Parcels parcels, Vault passwords) implements Job {
 

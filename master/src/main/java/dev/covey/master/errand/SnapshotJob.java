@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Makes an image of an instance. One that is left half-way is begun again. */
+/** Creates an image from an instance's disk on a worker. An interrupted snapshot starts over. */
 public record SnapshotJob(Parcels parcels) implements Job {
 
     private static final String SAVE = "Save its disk on its worker";

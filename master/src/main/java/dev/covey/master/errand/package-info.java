@@ -1,6 +1,6 @@
 /**
- * Errands: what somebody who waits wants of one node now. They are asked in the node's session and
- * answered beside it; nothing of them enters the database.
+ * On-demand requests to a single node, such as logs, exec and image pulls. A request travels over
+ * the agent's session and is answered on a separate stream; it is never stored.
  */
 @NullMarked
 package dev.covey.master.errand;

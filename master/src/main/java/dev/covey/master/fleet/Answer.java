@@ -12,13 +12,13 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a linked cluster answered.
+ * An HTTP response from a linked cluster.
  *
  * @param header finds the first value of a header
  */
 public record Answer(int status, Function<String, Optional<String>> header, Content content) {
 
-    /** More than the longest page of a list. */
+    /** Response size limit, larger than any list page. */
     static final int LARGEST = 8 << 20;
 
     private static final String EVENTS = "text/event-stream";
@@ -26,15 +26,15 @@ public record Answer(int status, Function<String, Optional<String>> header, Cont
     /** The body. */
     public sealed interface Content {
 
-        /** All of it. */
+        /** A fully buffered body. */
         @SuppressWarnings("ArrayRecordComponent") // only passed on
         record Whole(byte[] bytes) implements Content {}
 
-        /** Events as they come; whoever takes it closes it. */
+        /** An event stream, which the consumer must close. */
         record Events(InputStream stream) implements Content {}
     }
 
-    /** Takes events as they come and of everything else no more than a bound. */
+    /** Returns a handler that streams events and buffers other bodies up to the size limit. */
     static BodyHandler<Content> handler() {
         return info ->
                 info.statusCode() == 200
@@ -49,7 +49,7 @@ public record Answer(int status, Function<String, Optional<String>> header, Cont
                                 Content.Whole::new);
     }
 
-    /** The JSON of a good answer. */
+    /** Parses a successful response; throws for any other. */
     JsonNode json() {
         if (status == 200 && content instanceof Content.Whole(byte[] bytes)) {
             return Json.readTree(bytes);
@@ -70,13 +70,13 @@ public record Answer(int status, Function<String, Optional<String>> header, Cont
                                 .formatted(status)));
     }
 
-    /** Ends what is still coming. */
+    /** Closes the event stream, if there is one. */
     public void close() {
         if (content instanceof Content.Events(InputStream stream)) {
             try {
                 stream.close();
             } catch (IOException e) {
-                // It is at its end either way.
+                // The stream is closed regardless.
             }
         }
     }

@@ -10,7 +10,7 @@ import dev.covey.model.Resource;
 import java.util.List;
 
 /**
- * Where a linked cluster is asked, and with what.
+ * The addresses and credentials of a linked cluster.
  *
  * @param caDigest SHA-256 of its authority's certificate, hex
  * @param token in plain text
@@ -21,7 +21,7 @@ public record Contact(List<Endpoint> addresses, String caDigest, String token) {
         addresses = List.copyOf(addresses);
     }
 
-    /** Opens what is stored; a cluster that is archived is refused. */
+    /** Unseals a linked cluster's credentials; throws if it is archived. */
     public static Contact of(Resource<ClusterSpec, ?> cluster, Seals seals) {
         RemoteCluster remote = cluster.spec().remote().orElseThrow();
         String token =
@@ -39,7 +39,7 @@ public record Contact(List<Endpoint> addresses, String caDigest, String token) {
                                 + " Link it again with 'covey cluster link'."));
     }
 
-    /** Never the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "Contact" + addresses;

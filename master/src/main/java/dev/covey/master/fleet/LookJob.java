@@ -12,7 +12,7 @@ import dev.covey.model.json.Words;
 import java.util.List;
 import java.util.Objects;
 
-/** Looks at a cluster that was just linked, and tells how it is. */
+/** Checks a newly linked cluster and reports its status. */
 public final class LookJob implements Job {
 
     private static final String LOOK = "Look";
@@ -20,7 +20,7 @@ public final class LookJob implements Job {
     private final RemoteClient client;
     private final Seals seals;
 
-    /** Looks with a client. */
+    /** Creates the job. */
     public LookJob(RemoteClient client, Seals seals) {
         this.client = client;
         this.seals = seals;

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Looks at every linked cluster now and then; each master does so for itself, because any of them
- * may be asked. One cluster that is slow delays no other.
+ * Polls the linked clusters; it runs on every master, because each serves the API. One cluster that
+ * is slow delays no other.
  */
 public final class Lookout {
 
@@ -32,7 +32,7 @@ public final class Lookout {
     private final InstantSource time;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-    /** Looks at the clusters of these resources and keeps what it sees in {@code sights}. */
+    /** Creates a poller that caches the state of the linked clusters in {@code resources}. */
     public Lookout(
             Supplier<Resources> resources,
             RemoteClient client,
@@ -46,7 +46,7 @@ public final class Lookout {
         this.time = time;
     }
 
-    /** Begins to look. */
+    /** Starts polling. */
     public Tasks.Cancel start(Tasks tasks) {
         return tasks.every(BETWEEN, () -> round(tasks));
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What this master knows of a linked cluster.
+ * This master's view of a linked cluster's health.
  *
  * @param last absent until it has answered once
  * @param away absent while it answers
@@ -12,9 +12,9 @@ import java.util.Optional;
 public record Outlook(Optional<Sight> last, Optional<Away> away) {
 
     /**
-     * That it does not answer; it may be well all the same.
+     * Records that a cluster is unreachable from here; it may still be healthy.
      *
-     * @param since the first time that it did not
+     * @param since time of the first failed check
      */
     public record Away(Instant since, String why) {}
 }

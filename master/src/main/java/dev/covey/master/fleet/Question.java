@@ -5,7 +5,7 @@ import java.net.http.HttpRequest;
 import java.util.Map;
 
 /**
- * What is asked of a linked cluster.
+ * An HTTP request to a linked cluster.
  *
  * @param path encoded, with its query
  * @param headers besides the token
@@ -21,7 +21,7 @@ public record Question(
         headers = Map.copyOf(headers);
     }
 
-    /** Something that is only read. */
+    /** Returns a GET request. */
     static Question read(String path) {
         return new Question("GET", path, Map.of("Accept", "application/json"), NOTHING, "");
     }

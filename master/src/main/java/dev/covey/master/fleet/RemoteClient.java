@@ -29,15 +29,16 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Asks linked clusters. Nothing is sent before the server has shown a certificate of the cluster's
- * own authority; redirects are not followed. Blocks for a bounded time; safe from any thread.
+ * The HTTPS client for linked clusters. Nothing is sent before the server has shown a certificate
+ * of the cluster's own authority; redirects are not followed. Blocks for a bounded time; safe from
+ * any thread.
  */
 public final class RemoteClient {
 
     private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration USUAL = Duration.ofSeconds(20);
 
-    /** A kept connection may have ended; under one request id nothing is done twice. */
+    /** Retries once, as a pooled connection may be stale. The request id makes this safe. */
     private static final int ROUNDS = 2;
 
     private static final int LONGEST_REASON = 200;
@@ -48,23 +49,23 @@ public final class RemoteClient {
     private final Map<String, HttpClient> byAuthority = new ConcurrentHashMap<>();
 
     /**
-     * A client.
+     * Creates a client.
      *
-     * @param time judges the dates of certificates
-     * @param threads run what the HTTP client needs to run
+     * @param time used to check certificate validity
+     * @param threads the HTTP client's executor
      */
     public RemoteClient(InstantSource time, Executor threads) {
         this(time, threads, USUAL);
     }
 
-    /** A client that waits for whole answers for no longer than this. */
+    /** Creates a client with a custom response timeout. */
     RemoteClient(InstantSource time, Executor threads, Duration longest) {
         this.time = time;
         this.threads = threads;
         this.longest = longest;
     }
 
-    /** The answer of the first master that gives one. */
+    /** Tries the cluster's masters in turn and returns the first response. */
     public Answer ask(Contact contact, Question question) {
         List<String> why = new ArrayList<>();
         boolean sent = false;
@@ -91,12 +92,12 @@ public final class RemoteClient {
                 : unavailable(String.join("; ", why));
     }
 
-    /** How a cluster says that it is. */
+    /** Fetches a linked cluster's status. */
     public Sight look(Contact contact) {
         return Sight.of(ask(contact, Question.read("/v1/clusters/self")).json(), time.instant());
     }
 
-    /** Forgets connections to clusters of other authorities than these. */
+    /** Closes the clients for all CAs except these. */
     void keep(Set<String> authorities) {
         byAuthority
                 .entrySet()
@@ -129,7 +130,7 @@ public final class RemoteClient {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } finally {
-            coming.cancel(true); // ends the connection where the answer is still coming
+            coming.cancel(true); // aborts an unfinished response
         }
     }
 
@@ -144,9 +145,7 @@ public final class RemoteClient {
                 .build();
     }
 
-    /**
-     * By address, because a host name would take the place of the name that the cluster asks for.
-     */
+    /** Uses the IP address, because a host name would override the cluster's SNI name. */
     private static URI uri(Endpoint to, String path) throws UnknownHostException {
         String address = InetAddress.getByName(to.host()).getHostAddress();
         return URI.create("https://" + new Endpoint(address, to.port()) + path);

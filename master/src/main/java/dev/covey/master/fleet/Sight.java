@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How a linked cluster was when it last answered, in its own words.
+ * The status that a linked cluster last reported.
  *
  * @param cluster its id
  * @param at cluster time of this cluster
@@ -21,15 +21,15 @@ public record Sight(String cluster, String name, ClusterStatus status, Counts co
     private static final int MOST_WARNINGS = 20;
     private static final int LONGEST = 300;
 
-    /** How many there are of what people ask for first. */
+    /** The resource counts in a cluster's summary. */
     public record Counts(
             long masters, long workers, long inbounds, long routes, long users, long online) {
 
-        /** Before anything is known. */
+        /** All zero, for a cluster that has not responded yet. */
         public static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0);
     }
 
-    /** Reads what a cluster says of itself; what is too long or cannot be shown is left out. */
+    /** Parses a linked cluster's status, truncating and sanitizing its texts. */
     static Sight of(JsonNode cluster, Instant at) {
         JsonNode status = cluster.path("status");
         JsonNode counts = cluster.path("counts");

@@ -8,31 +8,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How the linked clusters are, as this master last saw them: in memory only, so that looking costs
- * no write. Safe from any thread.
+ * Caches the status of linked clusters in memory, so that polling writes nothing. Safe from any
+ * thread.
  */
 public final class Sights {
 
     private final Map<String, Outlook> byCluster = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
 
-    /** What is known of a cluster; absent before the first look. */
+    /** Returns a cluster's cached state; empty before the first check. */
     public Optional<Outlook> of(String cluster) {
         return Optional.ofNullable(byCluster.get(cluster));
     }
 
-    /** Rises with everything new. */
+    /** Returns a counter that increases with every update. */
     public long changes() {
         return changes.get();
     }
 
-    /** A cluster has answered. */
+    /** Records a successful check. */
     public void seen(String cluster, Sight sight) {
         byCluster.put(cluster, new Outlook(Optional.of(sight), Optional.empty()));
         changes.incrementAndGet();
     }
 
-    /** A cluster has not answered. */
+    /** Records a failed check. */
     void missed(String cluster, String why, Instant at) {
         byCluster.merge(
                 cluster,

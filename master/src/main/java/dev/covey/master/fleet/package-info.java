@@ -1,10 +1,9 @@
 /**
- * Clusters that live on other servers and are shown here: asked on behalf of this console's users,
- * and looked at now and then. They need nothing of this one to live.
+ * Polls linked clusters and sends them requests on behalf of this console's users. Linked clusters
+ * do not depend on this one.
  *
- * <p>What answers there is a stranger: its certificate must come from the authority that an
- * administrator named, its answers are bounded in size and time, it is never followed elsewhere,
- * and what it says of itself is cut and cleaned before it is shown.
+ * <p>They are untrusted: the certificate must chain to the pinned CA, responses are limited in size
+ * and time, redirects are not followed, and status texts are truncated and sanitized.
  */
 @NullMarked
 package dev.covey.master.fleet;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A message to the administrators.
+ * An email to the administrators.
  *
  * @param id stays the same when it is sent again, so that a mailbox can tell
  * @param at cluster time
@@ -17,9 +17,9 @@ public record Letter(String id, Instant at, String subject, String text, Optiona
     private static final int LONGEST_SUBJECT = 150;
 
     /**
-     * A secret that is opened only when the letter is sent.
+     * A secret that is unsealed only when the email is sent.
      *
-     * @param row the key of the row that it stands in
+     * @param row the key of the row that holds it
      */
     public record Code(String row, Sealed sealed) {}
 

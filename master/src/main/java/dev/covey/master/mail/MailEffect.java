@@ -3,7 +3,7 @@ package dev.covey.master.mail;
 import dev.covey.runtime.control.Effect;
 
 /**
- * A letter on its way.
+ * Sends one email.
  *
  * @param row the key of the row that stands for it
  */

@@ -17,7 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends letters by the settings of their cluster. Safe for use by many threads. */
+/** Sends email using the cluster's mail settings. Safe for use by many threads. */
 public final class Post {
 
     private final Opener opener;
@@ -25,10 +25,10 @@ public final class Post {
     private final Duration bound;
 
     /**
-     * A post with these means.
+     * Creates a sender.
      *
-     * @param threads virtual ones: interrupting them ends their connections
-     * @param bound how long sending may take in all
+     * @param threads virtual threads, so that an interrupt closes the connection
+     * @param bound overall timeout for sending
      */
     public Post(Opener opener, Executor threads, Duration bound) {
         this.opener = opener;
@@ -36,7 +36,9 @@ public final class Post {
         this.bound = bound;
     }
 
-    /** Carries out {@link MailEffect}s. The next active master may send a letter again. */
+    /**
+     * Returns the executor for {@link MailEffect}s. An email may be sent again after a failover.
+     */
     public Effector effector(Store store) {
         return Effector.blocking(
                 threads,
@@ -49,9 +51,9 @@ public final class Post {
     }
 
     /**
-     * Sends a letter and waits.
+     * Sends an email and waits.
      *
-     * @return what the server said to it
+     * @return the mail server's response
      */
     public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, Letter letter)
             throws InterruptedException {
@@ -62,7 +64,7 @@ public final class Post {
         FutureTask<String> sending =
                 new FutureTask<>(
                         () ->
-                                // Made when it is needed: it reads all public authorities.
+                                // Created lazily, because it loads all public CAs.
                                 Smtp.trustingPublicAuthorities()
                                         .send(settings, password, letter, code));
         threads.execute(sending);

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands messages to a mail server (RFC 5321, submission by RFC 6409). Blocks for as long as the
- * server likes: who calls must set a bound. Safe for use by many threads.
+ * Submits emails to an SMTP server (RFC 5321, RFC 6409). May block indefinitely, so callers must
+ * enforce a timeout. Thread-safe.
  */
 final class Smtp {
 
@@ -31,7 +31,7 @@ final class Smtp {
 
     private final SSLSocketFactory tls;
 
-    /** Encrypts by these rules; the server's name is checked in any case. */
+    /** Creates a client with this TLS configuration. The server's host name is always verified. */
     Smtp(SSLSocketFactory tls) {
         this.tls = tls;
     }
@@ -41,11 +41,11 @@ final class Smtp {
     }
 
     /**
-     * Sends a letter to whom the settings name.
+     * Sends an email to the configured recipients.
      *
      * @param password empty for no login
-     * @param code what stands below the text; empty for nothing. It is in no answer and no refusal
-     * @return what the server said, and who was refused while others were not
+     * @param code a secret appended to the text, or empty; redacted from results and errors
+     * @return the server's response, including any rejected recipients
      */
     String send(MailSettings settings, String password, Letter letter, String code) {
         Session session = Session.getInstance(properties(settings));
@@ -74,7 +74,7 @@ final class Smtp {
         }
     }
 
-    /** What was sent is sent, however the connection ends. */
+    /** Closes the connection, ignoring errors, which cannot affect delivery. */
     private static void close(Transport transport) {
         try {
             transport.close();
@@ -121,7 +121,7 @@ final class Smtp {
         }
         message.setSubject(letter.subject(), "UTF-8");
         message.setSentDate(Date.from(letter.at()));
-        // RFC 3834: nobody's absence notice shall answer it.
+        // RFC 3834: suppress automatic replies.
         message.setHeader("Auto-Submitted", "auto-generated");
         String text = code.isEmpty() ? letter.text() : letter.text() + "\n\n    " + code + "\n";
         byte[] content = text.getBytes(StandardCharsets.UTF_8);

@@ -19,7 +19,7 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why a message was not sent, in plain words and the server's own.
+ * Turns an SMTP failure into an error message with a remedy.
  *
  * @param password never repeated, even if the server does
  * @param code never repeated, even if the server does
@@ -29,7 +29,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
     private static final int LONGEST_QUOTE = 300;
     private static final int MOST_CAUSES = 16;
 
-    /** The server took too long. */
+    /** Returns the error for a timeout. */
     static ProblemException tooSlow(MailSettings settings, Duration bound) {
         return failed(
                 settings,
@@ -38,7 +38,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                 "Check the port and the security setting.");
     }
 
-    /** Nothing was sent. */
+    /** Returns the error for an email that reached no recipient. */
     ProblemException of(MessagingException failure) {
         List<Throwable> causes = causes(failure);
         if (failure instanceof AuthenticationFailedException) {
@@ -67,7 +67,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         return failed(settings, "to accept a message", "it says: " + words(causes), "");
     }
 
-    /** Some have got it, others were refused; empty if nobody has got it. */
+    /** Describes a partial delivery; empty if no recipient was accepted. */
     Optional<String> partly(SendFailedException failure) {
         Address[] sent = failure.getValidSentAddresses();
         return sent == null || sent.length == 0
@@ -81,7 +81,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
                                         words(causes(failure))));
     }
 
-    /** A stranger's words on one line, without secrets. */
+    /** Returns untrusted server text as one line, with secrets redacted. */
     String quoted(@Nullable String words) {
         String clean = words == null ? "" : words.replaceAll("\\p{Cntrl}+", " ").strip();
         for (String secret : List.of(password, code)) {
@@ -90,7 +90,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         return clean.substring(0, Math.min(clean.length(), LONGEST_QUOTE));
     }
 
-    /** What was said of recipients says more than that there was something. */
+    /** Returns the per-recipient errors if there are any, or else the root cause. */
     private String words(List<Throwable> causes) {
         String refused =
                 causes.stream()
@@ -105,7 +105,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         return causes.stream().filter(type::isInstance).findFirst();
     }
 
-    /** A message's failure names the next one, which {@code getCause} answers with, too. */
+    /** Returns the cause chain, which includes chained messaging exceptions. */
     private static List<Throwable> causes(Throwable failure) {
         List<Throwable> all = new ArrayList<>();
         for (Throwable t = failure; t != null && all.size() < MOST_CAUSES; t = t.getCause()) {

@@ -9,7 +9,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Gives instances addresses in one network. For one thread. */
+/** Allocates IP addresses to instances in one network. For one thread. */
 public final class Addresses {
 
     private final String network;
@@ -22,9 +22,9 @@ public final class Addresses {
     }
 
     /**
-     * Those of a network, as the store says.
+     * Creates an allocator that knows the addresses in use.
      *
-     * @param network id
+     * @param network the network's id
      */
     public static Addresses of(Resources resources, String network) {
         var found = resources.need(Type.NETWORK, network);
@@ -37,9 +37,8 @@ public final class Addresses {
     }
 
     /**
-     * One that nobody has; it is taken now. Where the search begins follows from the instance's id,
-     * so that an address whose instance has just gone is not given to another at once: its worker
-     * may not know yet.
+     * Reserves a free address. The search starts at an offset derived from the instance's id, to
+     * avoid reusing an address that a worker may not have released yet.
      */
     public String next(String instance) {
         int room = range.room();

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Where elastic clusters on workers are reached, as far as DNS tells it. */
+/** Computes the DNS records of elastic clusters that run on workers. */
 public final class ElasticNames {
 
     private ElasticNames() {}
 
-    /** What one is called in the zone of the cluster that it belongs to, in lower case. */
+    /** Returns an elastic cluster's lower-case DNS label. */
     public static String label(Resource<ClusterSpec, ClusterStatus> cluster) {
         return cluster.spec()
                 .elastic()
@@ -25,7 +25,7 @@ public final class ElasticNames {
                 .orElseGet(() -> cluster.name().toLowerCase(Locale.ROOT));
     }
 
-    /** Ids of the workers whose load balancers serve it: who asks has no second try. */
+    /** Returns the ids of workers with an active load balancer for the cluster. */
     public static Set<String> serving(Resources resources, String cluster) {
         return resources.list(Type.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))

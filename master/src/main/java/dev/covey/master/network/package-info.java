@@ -1,4 +1,4 @@
-/** Private networks of instances: who has which address. */
+/** Allocates private IP addresses for instances and derives DNS names for elastic clusters. */
 @NullMarked
 package dev.covey.master.network;
 

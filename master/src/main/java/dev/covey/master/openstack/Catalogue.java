@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Where a cloud's services are, as Keystone tells with a token. */
+/** The service endpoints that Keystone returns with a token. */
 record Catalogue(List<Endpoint> endpoints) {
 
     private static final Pattern VERSIONED = Pattern.compile(".*/v\\d+(\\.\\d+)?(/.*)?");
@@ -33,9 +33,9 @@ record Catalogue(List<Endpoint> endpoints) {
     }
 
     /**
-     * The address of a service, without a slash at its end.
+     * Returns a service's URL without a trailing slash.
      *
-     * @param region empty for the only one
+     * @param region empty if there is only one
      */
     String url(Component service, String region) {
         List<Endpoint> all =

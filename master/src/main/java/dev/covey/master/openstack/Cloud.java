@@ -13,22 +13,22 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The services of one cloud, asked with one login. */
+/** Sends authenticated requests to the services of one OpenStack cloud. */
 record Cloud(Wire wire, Keystone keystone, Login login) {
 
     private static final int UNAUTHORIZED = 401;
     private static final int MOST_PAGES = 20;
 
-    /** One field of an answer. */
+    /** Sends a GET request and returns one field of the response. */
     JsonNode get(Component service, String path, String field) {
         return ask(service, "GET", path, Optional.empty()).json(field).path(field);
     }
 
     /**
-     * Everything in a list, however many pages it has.
+     * Fetches a paginated list.
      *
-     * @param field what the list is called in the answer
-     * @param mark the field of an item by which the next page is asked for
+     * @param field the list's name in the response
+     * @param mark the item field used as the pagination marker
      */
     List<JsonNode> list(Component service, String path, String field, String mark) {
         List<JsonNode> all = new ArrayList<>();
@@ -45,7 +45,7 @@ record Cloud(Wire wire, Keystone keystone, Login login) {
         return all;
     }
 
-    /** A text as part of a path or query. */
+    /** URL-encodes text for a path or query. */
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -57,7 +57,7 @@ record Cloud(Wire wire, Keystone keystone, Login login) {
                         .anyMatch(link -> link.path("rel").stringValue("").equals("next"));
     }
 
-    /** Sends a request, once more with a new token if the service does not take the old one. */
+    /** Sends a request, retrying once with a new token after a 401. */
     Reply ask(Component service, String method, String path, Optional<ObjectNode> body) {
         Keystone.Token token = keystone.token(login);
         Reply reply = ask(token, service, method, path, body);

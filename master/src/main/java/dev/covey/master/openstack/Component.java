@@ -1,6 +1,6 @@
 package dev.covey.master.openstack;
 
-/** The services of a cloud that are asked here. */
+/** The OpenStack services that Covey uses. */
 enum Component {
     HEAT("orchestration", ""),
     NOVA("compute", ""),
@@ -17,12 +17,12 @@ enum Component {
         this.version = version;
     }
 
-    /** What the catalogue calls it. */
+    /** Returns the service type in the Keystone catalog. */
     String type() {
         return type;
     }
 
-    /** What follows its address where the catalogue leaves it out; empty where it never does. */
+    /** Returns the API version to append to an unversioned URL; empty if none is needed. */
     String version() {
         return version;
     }

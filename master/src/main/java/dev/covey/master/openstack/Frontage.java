@@ -10,7 +10,7 @@ import dev.covey.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The parts of a template by which its servers are reached.
+ * Writes the parts of a Heat template that expose its servers through a load balancer.
  *
  * @param name of the stack
  */
@@ -27,7 +27,7 @@ record Frontage(String name, Entrance entrance) {
     private static final int CHECKS_TO_TURN = 3;
     private static final int KEEP_RECORD_SECONDS = 60;
 
-    /** The name that leads to the balancer, without a dot at its end; empty for none. */
+    /** Returns the load balancer's DNS name without a trailing dot; empty for none. */
     static String domain(StackOrder order) {
         String zone = order.entrance().dnsZone().replaceAll("\\.$", "");
         return zone.isEmpty() ? "" : label(order.name(), order.entrance()) + "." + zone;

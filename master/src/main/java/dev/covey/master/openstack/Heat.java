@@ -8,19 +8,22 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The stacks of one project. */
+/** The client for the Heat API of one project. */
 record Heat(Cloud cloud) {
 
-    /** Tags are all that a list of stacks tells of what they hold; 80 characters fit in one. */
+    /**
+     * Owner and template digest are tags, because stack lists include them. A tag holds 80
+     * characters.
+     */
     private static final String OWNER = "covey-";
 
     private static final String ORDER = "covey-order-";
 
     /**
-     * A stack at a look.
+     * A summary of a Heat stack.
      *
-     * @param status an action and how far it is, such as {@code CREATE_IN_PROGRESS}
-     * @param reason of the status, in Heat's words
+     * @param status such as {@code CREATE_IN_PROGRESS}
+     * @param reason Heat's explanation of the status
      */
     record Stack(String id, String name, String status, String reason, List<String> tags) {
 
@@ -28,7 +31,7 @@ record Heat(Cloud cloud) {
             return tags.contains(OWNER + owner);
         }
 
-        /** Whether this is what it was last given. */
+        /** Returns whether this is the template last submitted. */
         boolean holds(Template template) {
             return tags.contains(ORDER + template.digest());
         }
@@ -51,23 +54,23 @@ record Heat(Cloud cloud) {
     }
 
     /**
-     * A part of a stack.
+     * A resource in a Heat stack.
      *
-     * @param id what it is in its service; empty before it is made
-     * @param status as of a stack
+     * @param id its physical id; empty until created
+     * @param status same format as a stack's
      * @param created an ISO 8601 date
      */
     record Part(String name, String id, String status, String reason, String created) {
 
-        /** One that Heat has not come to yet. */
+        /** A resource that Heat has not started on. */
         static final Part MISSING = new Part("", "", "", "", "");
 
-        /** Whether it was made, and not to be made again: Heat deletes what failed first. */
+        /** Returns whether the resource was created and is not being deleted. */
         boolean exists() {
             return status.equals("CREATE_COMPLETE") || status.matches("(UPDATE|CHECK)_.*");
         }
 
-        /** Whether it does not work; one that only could not be changed does. */
+        /** Returns whether the resource is unusable. A failed update does not count. */
         boolean isBroken() {
             return status.equals("CREATE_FAILED") || status.equals("CHECK_FAILED");
         }
@@ -77,7 +80,7 @@ record Heat(Cloud cloud) {
         }
     }
 
-    /** The stack of this name; one that has ended is none, though Heat may list it once more. */
+    /** Finds a stack by name, ignoring deleted ones that Heat still lists. */
     Optional<Stack> find(String name) {
         return cloud.get(Component.HEAT, "/stacks?name=" + Cloud.encoded(name), "stacks")
                 .valueStream()
@@ -98,7 +101,7 @@ record Heat(Cloud cloud) {
                 List.copyOf(tags));
     }
 
-    /** What a stack consists of; nothing if it has just ended. */
+    /** Lists a stack's resources; empty if it was just deleted. */
     List<Part> parts(Stack stack) {
         Reply reply =
                 cloud.ask(Component.HEAT, "GET", stack.path() + "/resources", Optional.empty());
@@ -120,9 +123,9 @@ record Heat(Cloud cloud) {
     }
 
     /**
-     * What a stack is made of or changed to.
+     * The content of a stack create or update request.
      *
-     * @param subnets their ids, by the template's networks
+     * @param subnets subnet ids by network
      */
     record Goal(String name, String owner, Template template, Map<String, String> subnets) {
         private ObjectNode body() {
@@ -130,24 +133,27 @@ record Heat(Cloud cloud) {
             body.set("template", template.tree());
             ObjectNode parameters = body.putObject("parameters");
             subnets.forEach((network, id) -> parameters.put(Template.subnet(network), id));
-            // What one server lacks must not take the others with it.
+            // One failed server must not roll back the others.
             return body.put("disable_rollback", true)
                     .put("tags", OWNER + owner + "," + ORDER + template.digest());
         }
     }
 
-    /** Begins a stack. */
+    /** Starts creating a stack. */
     Reply create(Goal goal) {
         ObjectNode body = goal.body().put("stack_name", goal.name());
         return cloud.ask(Component.HEAT, "POST", "/stacks", Optional.of(body));
     }
 
-    /** Gives a stack another goal, or the same one again after it failed. */
+    /** Starts a stack update, or retries a failed one. */
     Reply replace(Stack stack, Goal goal) {
         return cloud.ask(Component.HEAT, "PUT", stack.path(), Optional.of(goal.body()));
     }
 
-    /** Has the next {@link #replace} make a part again, with what hangs on it. */
+    /**
+     * Marks a resource unhealthy, so that the next {@link #replace} recreates it and its
+     * dependents.
+     */
     Reply condemn(Stack stack, String part) {
         ObjectNode body = Json.object().put("mark_unhealthy", true);
         body.put("resource_status_reason", "It was deleted by hand.");
@@ -155,7 +161,7 @@ record Heat(Cloud cloud) {
         return cloud.ask(Component.HEAT, "PATCH", path, Optional.of(body));
     }
 
-    /** Begins the end of a stack. */
+    /** Starts deleting a stack. */
     Reply delete(Stack stack) {
         return cloud.ask(Component.HEAT, "DELETE", stack.path(), Optional.empty());
     }

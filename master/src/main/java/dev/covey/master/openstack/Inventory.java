@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** What a project can make servers of. */
+/** Lists the resources that an OpenStack project can create servers from. */
 record Inventory(Cloud cloud) {
 
-    /** All of it, in four requests or more. */
+    /** Fetches the images, flavors, networks and key pairs. */
     Offer offer() {
         return new Offer(
                 items(cloud.list(Component.GLANCE, "/images?status=active", "images", "id")),
@@ -34,8 +34,7 @@ record Inventory(Cloud cloud) {
     }
 
     /**
-     * The ids of one subnet of each network: always the same ones, or what is in them would be made
-     * again.
+     * Picks one subnet id per network, deterministically, since a change would recreate resources.
      *
      * @param networks ids or names
      */

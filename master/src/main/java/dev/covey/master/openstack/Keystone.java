@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Gets tokens and keeps them for most of their lives. Safe for use by many threads. */
+/** Obtains and caches Keystone tokens. Safe for use by many threads. */
 final class Keystone {
 
     private static final int UNAUTHORIZED = 401;
@@ -29,9 +29,9 @@ final class Keystone {
     }
 
     /**
-     * A right to ask services. Prints without its value.
+     * A Keystone token. {@code toString} omits its value.
      *
-     * @param until by the monotonic clock
+     * @param until monotonic time at which to renew it
      */
     record Token(String value, Catalogue catalogue, long until) {
         @Override
@@ -40,7 +40,7 @@ final class Keystone {
         }
     }
 
-    /** A token that is good for a while yet. */
+    /** Returns a cached token, or a new one if that is near expiry. */
     Token token(Login login) {
         Token known = tokens.get(login);
         if (known != null && isFresh(known)) {
@@ -52,7 +52,7 @@ final class Keystone {
         return token;
     }
 
-    /** Forgets a token that a service did not take. */
+    /** Evicts a token that a service rejected. */
     void forget(Login login, Token token) {
         tokens.remove(login, token);
     }
@@ -73,7 +73,7 @@ final class Keystone {
                 reply.headers()
                         .firstValue("X-Subject-Token")
                         .orElseThrow(() -> Trouble.strange(who, "there is no token in it"));
-        // Its own two dates are compared: its clock may be wrong.
+        // Use the token's own timestamps, since Keystone's clock may differ from ours.
         Duration life = life(token, who);
         return new Token(value, Catalogue.read(token), asked + life.toNanos() / 5 * 4);
     }
@@ -121,7 +121,7 @@ final class Keystone {
         return all;
     }
 
-    /** The first domain of every cloud has a name in one way of writing or another. */
+    /** Refers to the default domain by id, because the case of its name varies. */
     private static ObjectNode domain(Login login) {
         String lower = login.domain().toLowerCase(Locale.ROOT);
         return lower.equals("default")

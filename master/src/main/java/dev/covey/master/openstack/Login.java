@@ -3,7 +3,7 @@ package dev.covey.master.openstack;
 import dev.covey.model.CloudSpec;
 
 /**
- * How to log in to a project of a cloud. Prints without the secret.
+ * The credentials for an OpenStack project. Prints without the secret.
  *
  * @param authUrl URL of Keystone, with or without {@code /v3}
  * @param region empty if the cloud has only one
@@ -25,7 +25,7 @@ public record Login(
         String secret,
         String authorities) {
 
-    /** The login that a cloud was added with. */
+    /** Returns the credentials of a registered cloud. */
     public static Login of(CloudSpec cloud, String secret) {
         return new Login(
                 cloud.authUrl(),
@@ -37,7 +37,7 @@ public record Login(
                 cloud.authorities());
     }
 
-    /** Whether an application credential logs in: it has a project of its own. */
+    /** Returns whether this is an application credential, which implies its project. */
     boolean byApplicationCredential() {
         return domain.isEmpty() && project.isEmpty();
     }

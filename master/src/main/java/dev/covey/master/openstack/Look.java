@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds out how a stack is.
+ * Reads the current state of a Heat stack.
  *
  * @param order what it is to be
  */
@@ -29,9 +29,9 @@ record Look(Cloud cloud, StackOrder order) {
     }
 
     /**
-     * The stack at this moment.
+     * Returns the stack's observed state.
      *
-     * @param state what is known of the whole
+     * @param state the overall state, already determined
      */
     ObservedStack at(Stack stack, State state) {
         Map<String, Part> parts =
@@ -58,7 +58,7 @@ record Look(Cloud cloud, StackOrder order) {
                 servers);
     }
 
-    /** While a part is replaced there are two of its name. */
+    /** Picks the newer resource; two share a name during replacement. */
     private static Part newer(Part one, Part other) {
         return one.created().compareTo(other.created()) > 0 ? one : other;
     }
@@ -82,7 +82,7 @@ record Look(Cloud cloud, StackOrder order) {
                 .orElseGet(() -> sentence(stack.reason()));
     }
 
-    /** Heat begins with the name of an error in its program and the part's, which say nothing. */
+    /** Strips the exception and resource names from a Heat error. */
     private static String sentence(String reason) {
         String plain = reason.replaceFirst("^(\\w+: )?(resources\\.[\\w-]+: )?", "");
         return Reply.shortened(plain.isEmpty() ? reason : plain);
@@ -131,7 +131,7 @@ record Look(Cloud cloud, StackOrder order) {
                 seen.answers());
     }
 
-    /** By their ids. */
+    /** Returns the pool members by id. */
     private Map<String, Member> members(Map<String, Part> parts) {
         return ready(parts, Frontage.POOL)
                 .flatMap(
@@ -159,7 +159,7 @@ record Look(Cloud cloud, StackOrder order) {
         return Optional.ofNullable(parts.get(name)).filter(Part::exists);
     }
 
-    /** Somebody may have deleted it by hand. */
+    /** Fetches a resource; empty if it was deleted outside Heat. */
     private Optional<JsonNode> find(Component service, String path, String field) {
         Reply reply = cloud.ask(service, "GET", path, Optional.empty());
         return reply.isMissing() ? Optional.empty() : Optional.of(reply.json(field).path(field));

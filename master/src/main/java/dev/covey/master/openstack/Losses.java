@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody has deleted by hand of the way to a stack's servers. Heat does not see that by
+ * Detects networking resources of a stack that were deleted outside Heat. Heat does not see that by
  * itself; a server that was deleted, or has lost its place there, no longer answers, and is
  * replaced.
  */
 record Losses(Cloud cloud, Stack stack) {
 
-    /** Whether something seems to be missing, so that it pays to ask for each part. */
+    /** Returns whether drift is likely enough to check each resource. */
     static boolean areLikely(ObservedStack seen) {
         return seen.address().isEmpty()
                 || seen.servers().values().stream().anyMatch(server -> server.address().isEmpty());
     }
 
-    /** The names of the parts that are gone. */
+    /** Returns the names of the missing resources. */
     List<String> parts() {
         return new Heat(cloud)
                 .parts(stack).stream()

@@ -3,7 +3,7 @@ package dev.covey.master.openstack;
 import java.util.List;
 
 /**
- * What a project has to offer, in the cloud's order.
+ * The resources available in an OpenStack project.
  *
  * @param images those that can be started
  */
@@ -18,6 +18,6 @@ public record Offer(
         keypairs = List.copyOf(keypairs);
     }
 
-    /** Something that a server is made of. The name need not be unique. */
+    /** An image, flavor, network or key pair. The name need not be unique. */
     public record Item(String id, String name) {}
 }

@@ -12,13 +12,13 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The parts of a template by which a server is reached without a load balancer. */
+/** Writes the parts of a Heat template that expose a server without a load balancer. */
 record OwnAddress(Server server, Entrance entrance) {
 
     private static final String PORT = "p_";
     private static final String ADDRESS = "a_";
 
-    /** Both are there before the server, which is told of them. */
+    /** Adds the port and floating IP, and substitutes the address into the server's user data. */
     void addTo(ObjectNode resources, ObjectNode properties) {
         ObjectNode port = Json.object().put("network", server.network());
         port.set("security_groups", properties.remove("security_groups"));

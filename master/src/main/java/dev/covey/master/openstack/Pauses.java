@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What failed a moment ago, and is left alone for a while: clouds need time to recover, and people
- * to read why. A master that knows nothing of a failure begins the pause when it sees it. Safe for
- * use by many threads.
+ * Delays retries after a cloud operation fails. A master that knows nothing of a failure begins the
+ * pause when it sees it. Safe for use by many threads.
  */
 final class Pauses {
 
@@ -23,19 +22,19 @@ final class Pauses {
     }
 
     /**
-     * Since something failed.
+     * A backoff in progress.
      *
-     * @param goal what was wanted: another goal needs no pause
-     * @param refusal why it was refused at once; empty if it failed later
+     * @param goal what was attempted; a different goal is not delayed
+     * @param refusal why the request was rejected; empty if it failed later
      */
     private record Pause(String goal, String refusal, long begun) {}
 
-    /** Begins one after a refusal. */
+    /** Starts a backoff. */
     void begin(String owner, String goal, String refusal) {
         byOwner.put(owner, new Pause(goal, refusal, clock.nanos()));
     }
 
-    /** Why this was refused a moment ago; empty if it may be asked for. */
+    /** Returns why this goal was recently rejected; empty if it may be requested. */
     Optional<String> refusal(String owner, String goal) {
         return Optional.ofNullable(byOwner.get(owner))
                 .filter(pause -> pause.goal().equals(goal) && !isOver(pause))
@@ -43,9 +42,7 @@ final class Pauses {
                 .filter(refusal -> !refusal.isEmpty());
     }
 
-    /**
-     * Whether what failed may be tried again. If this is the first that is known of it, not yet.
-     */
+    /** Returns whether a retry is due. The first call for a failure starts the backoff. */
     boolean isOver(String owner, String goal) {
         Pause pause = byOwner.get(owner);
         if (pause == null || !pause.goal().equals(goal)) {
@@ -59,7 +56,7 @@ final class Pauses {
         return clock.since(pause.begun()).compareTo(LONG) >= 0;
     }
 
-    /** Something was begun: if it fails, that is a new failure. */
+    /** Clears the backoff once a new attempt has started. */
     void end(String owner) {
         byOwner.remove(owner);
     }

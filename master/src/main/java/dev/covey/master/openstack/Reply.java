@@ -8,7 +8,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a service answered.
+ * An HTTP response from an OpenStack service.
  *
  * @param who the service and its address, for sentences
  */
@@ -17,7 +17,7 @@ record Reply(String who, int status, HttpHeaders headers, byte[] body) {
 
     private static final int LONGEST_SENTENCE = 400;
 
-    /** Where services put their sentence: at the top, or in the one object that there is. */
+    /** Fields that may hold the error message, at the top level or one level down. */
     private static final List<String> SENTENCES =
             List.of("message", "faultstring", "explanation", "title");
 
@@ -25,22 +25,22 @@ record Reply(String who, int status, HttpHeaders headers, byte[] body) {
         return status / 100 == 2;
     }
 
-    /** Whether there is no such thing. */
+    /** Returns whether the status is 404. */
     boolean isMissing() {
         return status == 404;
     }
 
-    /** Whether who asked may not do that. */
+    /** Returns whether the status is 403. */
     boolean isForbidden() {
         return status == 403;
     }
 
-    /** Whether something else is under way there; asked again later, it may be done. */
+    /** Returns whether the status is 409, so that a later retry may succeed. */
     boolean isBusy() {
         return status == 409;
     }
 
-    /** The JSON of a good answer, which has this field; throws what a bad one says. */
+    /** Parses a successful response that must contain this field; throws otherwise. */
     JsonNode json(String field) {
         if (status / 100 == 3) {
             String where = headers.firstValue("Location").orElse("nowhere");
@@ -53,12 +53,12 @@ record Reply(String who, int status, HttpHeaders headers, byte[] body) {
                 .orElseThrow(() -> Trouble.strange(who, "there is no '%s' in it".formatted(field)));
     }
 
-    /** Who refused something, and why in its own words. */
+    /** Returns an error message that names the service and quotes its reason. */
     String refusal() {
         return who + " refuses: " + sentence();
     }
 
-    /** What the service says about it. */
+    /** Returns the service's error message with the HTTP status. */
     String sentence() {
         JsonNode tree = read().orElseGet(Json::object);
         String found = sentence(tree);
@@ -78,7 +78,7 @@ record Reply(String who, int status, HttpHeaders headers, byte[] body) {
                 .orElse("");
     }
 
-    /** One line of bearable length. */
+    /** Truncates text to a single short line. */
     static String shortened(String text) {
         String line = text.strip().replaceAll("\\s+", " ");
         return line.length() <= LONGEST_SENTENCE ? line : line.substring(0, LONGEST_SENTENCE) + "…";

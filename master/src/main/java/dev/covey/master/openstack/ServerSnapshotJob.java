@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Makes an image of a server, in its cloud. The next active master goes on with one that was begun.
+ * Creates a cloud image from an OpenStack server. Resumes after a failover.
  *
- * @param pause lets that much time pass
+ * @param pause sleeps for the given duration
  */
 public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) implements Job {
 
@@ -30,7 +30,7 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Set<String> COMING = Set.of("queued", "saving", "importing");
 
-    /** Opens the secrets of clouds that way. */
+    /** Creates a job that unseals cloud credentials with {@code opener}. */
     public ServerSnapshotJob(Clock clock, Opener opener, Consumer<Duration> pause) {
         this(new StackKeeper(new Stacks(clock), opener), pause);
     }

@@ -9,14 +9,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Images that Nova makes of servers, by its action {@code createImage}. Each carries the id of the
+ * Creates server images with Nova's {@code createImage} action. Each carries the id of the
  * operation that asked for it, by which another master finds it again.
  */
 record Snapshots(Cloud cloud) {
 
     private static final String OPERATION = "covey_operation";
 
-    /** The server that an instance is, in the stack of its cluster; empty if there is none yet. */
+    /** Returns the id of an instance's server; empty if it does not exist yet. */
     Optional<String> server(String stack, String owner, String instance) {
         Heat heat = new Heat(cloud);
         return heat.find(stack).filter(found -> found.isOf(owner)).stream()
@@ -26,12 +26,12 @@ record Snapshots(Cloud cloud) {
                 .map(Part::id);
     }
 
-    /** Whether an image of this name is another's. */
+    /** Returns whether an image with this name exists that this operation did not create. */
     boolean isTaken(String name, String operation) {
         return images(name).anyMatch(image -> !isOf(image, operation));
     }
 
-    /** How far an operation's image is, in Glance's words; empty if there is none. */
+    /** Returns the Glance status of an operation's image; empty if there is none. */
     Optional<String> status(String name, String operation) {
         return images(name)
                 .filter(image -> isOf(image, operation))
@@ -49,7 +49,7 @@ record Snapshots(Cloud cloud) {
         return image.path(OPERATION).stringValue("").equals(operation);
     }
 
-    /** Begins an image of a server. */
+    /** Starts creating an image from a server. */
     void begin(String server, String name, String operation) {
         ObjectNode body = Json.object();
         ObjectNode image = body.putObject("createImage").put("name", name);

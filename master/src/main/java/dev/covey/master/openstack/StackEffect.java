@@ -4,18 +4,21 @@ import dev.covey.master.rows.HeldStack;
 import dev.covey.runtime.control.Effect;
 
 /**
- * The stack of an elastic cluster is brought one step nearer to what the store says, or to its end
- * if the cluster is gone.
+ * Moves an elastic cluster's stack one step towards its desired state, or deletes it if the cluster
+ * is gone.
  *
  * @param cluster id
  * @param epoch of the reign that wants it
  */
 public record StackEffect(String cluster, String epoch) implements Effect {
 
-    /** What it says once nothing is left in the cloud. */
+    /** The result once the stack is deleted. */
     public static final String GONE = "gone";
 
-    /** What it says until then. While the cluster is there, it says how the stack is. */
+    /**
+     * The result while the stack is being deleted. For a live cluster the result is the observed
+     * stack.
+     */
     public static final String GOING = "going";
 
     @Override

@@ -33,19 +33,19 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-/** Orders stacks as the store says. Safe for use by many threads. */
+/** Runs stack effects, reading the desired stack from the store. Safe for use by many threads. */
 public final class StackKeeper {
 
     private final Stacks stacks;
     private final Opener opener;
 
-    /** Opens the secrets of clouds that way. */
+    /** Creates a handler that unseals cloud credentials with {@code opener}. */
     public StackKeeper(Stacks stacks, Opener opener) {
         this.stacks = stacks;
         this.opener = opener;
     }
 
-    /** Carries out {@link StackEffect}s. */
+    /** Returns the executor for {@link StackEffect}s. */
     public Effector effector(Executor threads, Store store, Traffic traffic, ServerCpuMonitor cpu) {
         return Effector.blocking(
                 threads, (effect, scope) -> step((StackEffect) effect, scope, store, traffic, cpu));
@@ -103,7 +103,7 @@ public final class StackKeeper {
                 .collect(Collectors.toSet());
     }
 
-    /** The cloud tells of all of them together, and leads as many to each. */
+    /** Records the average connections per healthy server; Octavia reports only the total. */
     private void count(Login login, ObservedStack stack, String cluster, Traffic traffic) {
         long answering =
                 stack.servers().values().stream().filter(ObservedStack.Server::answers).count();
@@ -113,17 +113,17 @@ public final class StackKeeper {
         }
     }
 
-    /** What a cloud has to make clusters of. */
+    /** Returns the inventory of a registered cloud. */
     public Offer offer(Resource<CloudSpec, NoStatus> cloud) {
         return offer(login(cloud));
     }
 
-    /** The same of a cloud that is not known yet. */
+    /** Returns the inventory of a cloud that need not be registered. */
     public Offer offer(Login login) {
         return stacks.offer(login);
     }
 
-    /** Images of servers in a cloud. */
+    /** Returns a snapshot client for a cloud. */
     Snapshots snapshots(Resource<CloudSpec, NoStatus> cloud) {
         return stacks.snapshots(login(cloud));
     }

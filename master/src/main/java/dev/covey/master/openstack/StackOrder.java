@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a stack is to hold.
+ * The desired contents of a Heat stack.
  *
  * @param name a letter, then letters, digits and {@code _.-}; unique in the project
  * @param owner the elastic cluster's id, a UUID. It is kept in the stack's tags, and a stack of the
@@ -18,9 +18,9 @@ public record StackOrder(
         Optional<Bastion> bastion) {
 
     /**
-     * A server with a public address that takes SSH, and by which alone the others take it.
+     * A server with a public address that is the only SSH route to the others.
      *
-     * @param image id or name, as the others
+     * @param image id or name, like the flavor
      */
     public record Bastion(String image, String flavor, String keypair) {}
 
@@ -30,16 +30,16 @@ public record StackOrder(
     }
 
     /**
-     * Where the servers are reached.
+     * How clients reach the servers.
      *
-     * @param network id or name of the one that the load balancer is in
-     * @param publicNetwork id or name of the one that gives it a floating IP; empty for none
+     * @param network id or name of the load balancer's network
+     * @param publicNetwork id or name of the floating IP network; empty for none
      * @param dnsZone name of the Designate zone that gets a record; empty for none
      * @param dnsName the record's label; empty for the stack's name
-     * @param port of the load balancer; 0 for none, and a public address for each server
-     * @param instancePort of the servers
-     * @param http whether requests are balanced, and not connections
-     * @param healthPath asked of each server by HTTP; empty if a connection is proof enough
+     * @param port load balancer port; 0 gives each server its own public address instead
+     * @param instancePort the servers' port
+     * @param http whether to balance HTTP requests instead of TCP connections
+     * @param healthPath HTTP health check path; empty for a TCP check
      */
     public record Entrance(
             String network,
@@ -51,20 +51,20 @@ public record StackOrder(
             boolean http,
             String healthPath) {
 
-        /** Whether a load balancer leads to the servers. */
+        /** Returns whether the servers are behind a load balancer. */
         boolean isBalanced() {
             return port > 0;
         }
     }
 
     /**
-     * A server. Any change but that of {@code name} and {@code leaving} makes it again.
+     * A desired server. Changing anything but {@code name} or {@code leaving} recreates it.
      *
-     * @param id of its instance: lower-case letters, digits and {@code -}
-     * @param image id or name, as the next three
+     * @param id its instance's id: lower-case letters, digits and {@code -}
+     * @param image id or name, like flavor and network
      * @param keypair empty for none
-     * @param userData what cloud-init gets; empty for nothing
-     * @param leaving gets no new connections
+     * @param userData cloud-init data; empty for none
+     * @param leaving whether it is draining
      */
     public record Server(
             String id,

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes, changes and removes stacks. Safe for use by many threads, of which one at a time cares for
- * a stack. Blocks for the time of a few HTTP requests, never for the cloud's own work. Remembers
- * only tokens and what it tried last, so that another master can go on at any time.
+ * Creates, updates and deletes Heat stacks. Safe for use by many threads, of which one at a time
+ * cares for a stack. Blocks for the time of a few HTTP requests, never for the cloud's own work.
+ * Remembers only tokens and what it tried last, so that another master can go on at any time.
  *
  * <p>All methods throw a {@link dev.covey.model.ProblemException} if the cloud cannot be asked: it
  * does not answer, does not let the login in, or lacks a service. After a lost answer the next step
@@ -22,19 +22,19 @@ public final class Stacks {
 
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
-    /** What an attempt to end a stack is known by. */
+    /** The backoff goal used for deletions. */
     private static final String END = "";
 
     private final Wire wire;
     private final Keystone keystone;
     private final Pauses pauses;
 
-    /** A client of any clouds. */
+    /** Creates a reconciler that works with any cloud. */
     public Stacks(Clock clock) {
         this(clock, ANSWER);
     }
 
-    /** A client that waits for a whole answer for no longer than this. */
+    /** Creates a reconciler with a custom response timeout. */
     Stacks(Clock clock, Duration longest) {
         wire = new Wire(longest);
         keystone = new Keystone(wire, clock);
@@ -42,12 +42,11 @@ public final class Stacks {
     }
 
     /**
-     * One step towards what is ordered: creates the stack, gives it another template if it was last
-     * given a different one, tries again what failed (at most each 30 seconds), or only looks.
+     * Takes one step towards the desired stack: creates it, updates its template, retries a failure
+     * (at most every 30 seconds), or only observes it.
      *
-     * @param confirm called before each request that changes something; throws if this master may
-     *     not act any more
-     * @return how the stack is now, with what the cloud refused to do
+     * @param confirm called before each mutation; throws if this master has lost leadership
+     * @return the observed state, including any rejection by the cloud
      */
     public ObservedStack settle(Login login, StackOrder order, Runnable confirm) {
         Cloud cloud = new Cloud(wire, keystone, login);
@@ -84,7 +83,7 @@ public final class Stacks {
         return paused(order, template, seen(cloud, found, order, State.COMING));
     }
 
-    /** Whether Heat was told of something that is to be made again. */
+    /** Marks missing resources for recreation; returns whether there were any and Heat accepted. */
     private static boolean condemned(Cloud cloud, Stack stack, Runnable confirm) {
         List<String> lost = new Losses(cloud, stack).parts();
         if (lost.isEmpty()) {
@@ -122,14 +121,17 @@ public final class Stacks {
         confirm.run();
         Reply reply =
                 found.map(stack -> heat.replace(stack, goal)).orElseGet(() -> heat.create(goal));
-        if (reply.isGood() || reply.isBusy()) { // what is busy is asked again at the next step
+        if (reply.isGood() || reply.isBusy()) { // if busy, the next step retries
             pauses.end(order.owner());
         } else {
             pauses.begin(order.owner(), template.digest(), refusal(reply, cloud.login()));
         }
     }
 
-    /** Heat works in the name of who orders, which Keystone calls a trust. */
+    /**
+     * Explains a rejection. Heat needs a Keystone trust, which application credentials often cannot
+     * create.
+     */
     private static String refusal(Reply reply, Login login) {
         boolean isUntrusted = reply.isForbidden() && login.byApplicationCredential();
         return isUntrusted
@@ -140,11 +142,11 @@ public final class Stacks {
     }
 
     /**
-     * One step towards the end of a stack and all that is in it, also of one that Heat failed to
-     * delete: it is told again, at most each 30 seconds, and in between the reason is thrown.
+     * Takes one step towards deleting a stack. A failed deletion is retried at most every 30
+     * seconds; calls in between throw its reason.
      *
      * @param confirm as for {@link #settle}
-     * @return whether nothing of this owner is left under this name
+     * @return whether the owner's stack is gone
      */
     public boolean remove(Login login, String name, String owner, Runnable confirm) {
         Heat heat = new Heat(new Cloud(wire, keystone, login));
@@ -192,12 +194,12 @@ public final class Stacks {
         return new Cloud(wire, keystone, login);
     }
 
-    /** Images of servers. */
+    /** Returns a snapshot client. */
     Snapshots snapshots(Login login) {
         return new Snapshots(new Cloud(wire, keystone, login));
     }
 
-    /** What the project has to offer, for forms and to find ids by name. */
+    /** Returns the project's inventory, for forms and name lookups. */
     public Offer offer(Login login) {
         return new Inventory(new Cloud(wire, keystone, login)).offer();
     }

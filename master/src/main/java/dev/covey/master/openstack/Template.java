@@ -11,15 +11,14 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An order in the language of Heat: one flat template with a server for each instance, and a member
- * of the balancer's pool or an address of its own.
+ * Renders a desired stack as a flat Heat template with one server for each instance.
  *
  * @param digest the same for equal orders only
  * @param networks whose subnets it has to be given, by {@link #subnet}
  */
 record Template(ObjectNode tree, String digest, Set<String> networks) {
 
-    /** What the parts of a server are called, before its instance's id. */
+    /** Resource name prefix, followed by the instance's id. */
     static final String SERVER = "s_";
 
     static final String MEMBER = "m_";
@@ -32,7 +31,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
     private static final int USUAL_WEIGHT = 1;
     private static final String SSH_PORT = "22";
 
-    /** The template for an order. In whatever sequence its servers are, it is the same. */
+    /** Builds the template for a desired stack, independent of the order of its servers. */
     static Template of(StackOrder order) {
         ObjectNode tree = Json.object();
         tree.put("heat_template_version", "2018-08-31");
@@ -70,7 +69,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
         return networks;
     }
 
-    /** The parameter that says which subnet of a network is meant. */
+    /** Returns the name of the parameter that holds a network's subnet id. */
     static String subnet(String network) {
         return "subnet_" + shortDigest(network);
     }
@@ -94,7 +93,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
         return part("OS::Neutron::SecurityGroup", properties);
     }
 
-    /** It has a port of its own, to which a public address can lead. */
+    /** Adds the bastion with its security group, port and floating IP. */
     private static void bastion(ObjectNode resources, StackOrder order, StackOrder.Bastion of) {
         ObjectNode wall = Json.object().put("description", "Bastion of " + order.name());
         wall.putArray("rules").add(opened(SSH_PORT));
@@ -146,7 +145,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
         return properties;
     }
 
-    /** Most servers are given the same, and Heat takes no more than 512 KiB in all. */
+    /** Shares identical user data through a parameter, because Heat limits templates to 512 KiB. */
     private static ObjectNode shared(String userData, ObjectNode parameters) {
         String name = "data_" + shortDigest(userData);
         parameters
@@ -170,24 +169,24 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
         return part("OS::Octavia::PoolMember", properties);
     }
 
-    /** A part of a template. */
+    /** Returns a resource definition. */
     static ObjectNode part(String type, ObjectNode properties) {
         ObjectNode part = Json.object().put("type", type);
         part.set("properties", properties);
         return part;
     }
 
-    /** What a parameter says. */
+    /** Returns a {@code get_param} call. */
     static ObjectNode parameter(String name) {
         return Json.object().put("get_param", name);
     }
 
-    /** The id that another part will have. */
+    /** Returns a {@code get_resource} call. */
     static ObjectNode reference(String part) {
         return Json.object().put("get_resource", part);
     }
 
-    /** Something of another part that is known once it is made. */
+    /** Returns a {@code get_attr} call. */
     static ObjectNode attribute(String part, Object... path) {
         ObjectNode call = Json.object();
         var steps = call.putArray("get_attr").add(part);

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * How many connections the servers of clusters in clouds have had within the last minutes. Safe for
- * use by many threads.
- */
+/** Recent connection counts of cloud servers, for autoscaling. Safe for use by many threads. */
 public final class Traffic {
 
     private static final int MOST = 120;
@@ -20,13 +17,13 @@ public final class Traffic {
     private final Map<String, Deque<Point>> clusters = new ConcurrentHashMap<>();
 
     /**
-     * What a server had to do.
+     * One load sample.
      *
-     * @param connections of each, on average
+     * @param connections average per server
      */
     public record Point(Instant at, double connections) {}
 
-    /** Nothing is known yet. */
+    /** Creates an empty history. */
     public Traffic(InstantSource time) {
         this.time = time;
     }
@@ -45,7 +42,7 @@ public final class Traffic {
         clusters.remove(cluster);
     }
 
-    /** What was heard of a cluster, oldest first. */
+    /** Returns a cluster's samples, oldest first. */
     public List<Point> of(String cluster) {
         Deque<Point> points = clusters.get(cluster);
         if (points == null) {

@@ -4,21 +4,21 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.time.Duration;
 
-/** What can go wrong with a cloud, in words. */
+/** Builds the error messages for OpenStack failures. */
 final class Trouble {
 
     private static final Duration SOON = Duration.ofSeconds(5);
 
     private Trouble() {}
 
-    /** Nobody answers, or not in time; what was asked for may have been done. */
+    /** Returns the error for a missing response; the request may still have been applied. */
     static ProblemException silent(String who, String why) {
         return new ProblemException(
                 new Problem.Unavailable(
                         "Expected %s to answer, but %s.".formatted(who, why), SOON));
     }
 
-    /** An answer that no OpenStack gives. */
+    /** Returns the error for a response that does not look like OpenStack's. */
     static ProblemException strange(String who, String why) {
         return failed(
                 "cloud_strange",
@@ -26,7 +26,7 @@ final class Trouble {
                         .formatted(who, why));
     }
 
-    /** The login does not fit. */
+    /** Returns the error for rejected credentials. */
     static ProblemException login(Login login, String why) {
         return failed(
                 "cloud_login",
@@ -35,17 +35,17 @@ final class Trouble {
                         + " secret.");
     }
 
-    /** The cloud will not do it. */
+    /** Returns the error for a rejected request. */
     static ProblemException refused(String message) {
         return failed("cloud_refused", message);
     }
 
-    /** The cloud lacks a service, or the region does not have it. */
+    /** Returns the error for a service that the cloud or region lacks. */
     static ProblemException missing(String message) {
         return failed("cloud_service_missing", message);
     }
 
-    /** Somebody else's stack has the name. */
+    /** Returns the error for a stack name that another owner uses. */
     static ProblemException taken(String name) {
         return new ProblemException(
                 new Problem.Conflict(

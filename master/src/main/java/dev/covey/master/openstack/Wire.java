@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends requests and takes whole answers, of bounded size and in bounded time. Never follows a
- * redirect, which could carry a token to a stranger. Safe for use by many threads.
+ * The HTTP client for OpenStack, with limits on response size and time. Never follows a redirect,
+ * which could carry a token to a stranger. Safe for use by many threads.
  */
 final class Wire {
 
@@ -26,18 +26,18 @@ final class Wire {
 
     private static final int MOST_CLIENTS = 16;
 
-    /** A stack of a thousand parts is described in about 1 MB. */
+    /** Response size limit. A stack of a thousand resources takes about 1 MB. */
     private static final int LARGEST = 8 << 20;
 
     private final Duration longest;
 
-    /** By the authorities that each believes, besides none for those that Java knows. */
+    /** Clients by trusted CAs in PEM; the empty key uses the JDK's trust store. */
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
 
     /**
-     * A client.
+     * Creates a client.
      *
-     * @param longest how long one answer may take, to its last byte
+     * @param longest timeout for a complete response
      */
     Wire(Duration longest) {
         this.longest = longest;
@@ -46,12 +46,12 @@ final class Wire {
     /**
      * Sends a request once.
      *
-     * @param who the service and its address, for sentences
-     * @param authorities as of a {@link Login}
+     * @param who the service and its address, for error messages
+     * @param authorities trusted CAs, as in {@link Login}
      */
     Reply send(String who, HttpRequest request, String authorities) {
         if (clients.size() > MOST_CLIENTS) {
-            clients.clear(); // what is in use goes on
+            clients.clear(); // requests in flight are unaffected
         }
         CompletableFuture<HttpResponse<byte[]>> coming =
                 clients.computeIfAbsent(authorities, Wire::client)
@@ -70,7 +70,7 @@ final class Wire {
         } catch (ExecutionException e) {
             throw Trouble.silent(who, reason(e));
         } finally {
-            coming.cancel(true); // ends the connection where the answer is still coming
+            coming.cancel(true); // aborts an unfinished response
         }
     }
 

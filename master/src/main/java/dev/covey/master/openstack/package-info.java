@@ -1,7 +1,7 @@
 /**
- * A client of OpenStack, by which an elastic cluster runs in somebody's cloud as one stack of Heat:
- * servers behind a load balancer of Octavia. All that is known of a stack is in the cloud; {@link
- * dev.covey.master.openstack.Stacks} looks and takes one step at a time.
+ * Runs elastic clusters in OpenStack, each as a Heat stack of servers behind an Octavia load
+ * balancer. Stack state lives in the cloud; {@link dev.covey.master.openstack.Stacks} observes it
+ * and takes one step at a time.
  */
 @NullMarked
 package dev.covey.master.openstack;

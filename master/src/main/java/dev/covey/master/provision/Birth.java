@@ -4,7 +4,7 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 
 /**
- * Founds a cluster of its own on a server, and links it here. It needs nothing of this one then.
+ * Creates a new cluster on a server and links it to this one. It needs nothing of this one then.
  *
  * @param host what users and this console dial
  * @param name of the cluster, and of the token that this console has there
@@ -23,7 +23,7 @@ record Birth(
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final int LONGEST_NAME = 63;
 
-    /** Nothing: the new cluster reaches nobody, and whether it is reached shows at the end. */
+    /** Checks nothing: the new cluster dials no one, and linking tests its reachability. */
     @Override
     public void check(Root root) {}
 
@@ -75,7 +75,7 @@ record Birth(
         return whole.substring(0, Math.min(whole.length(), LONGEST_NAME)).strip();
     }
 
-    /** Not who links. */
+    /** Shows only the name and host. */
     @Override
     public String toString() {
         return "Birth[" + name + " at " + host + "]";

@@ -7,7 +7,7 @@ import dev.covey.model.Type;
 import java.util.List;
 import java.util.Map;
 
-/** Carries out operations that found a new cluster on a server over SSH and link it here. */
+/** Bootstraps a new cluster on a server over SSH and links it to this one. */
 public final class BirthJob implements Job {
 
     /** The type of these operations. */
@@ -16,19 +16,19 @@ public final class BirthJob implements Job {
     private final Installer installer;
     private final Linkage linkage;
 
-    /** Shows a new cluster in this console. Safe for use by many threads; blocks. */
+    /** Links a new cluster to this one. Blocking; thread-safe. */
     public interface Linkage {
 
         /**
-         * Links it and returns its id.
+         * Links the cluster and returns its id.
          *
-         * @param caDigest SHA-256 of its authority, hex
+         * @param caDigest SHA-256 of its CA, hex
          * @param token in plain text
          */
         String link(String name, String host, String caDigest, String token);
     }
 
-    /** A job that installs and links by these. */
+    /** Creates the job. */
     public BirthJob(Installer installer, Linkage linkage) {
         this.installer = installer;
         this.linkage = linkage;
@@ -44,7 +44,7 @@ public final class BirthJob implements Job {
         return Stage.ofBirth();
     }
 
-    /** Not: the credentials were in the memory of the master that is gone. */
+    /** Returns false: the SSH credentials exist only in this master's memory. */
     @Override
     public boolean resumable() {
         return false;

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Keeps the first bytes and drops the rest, so that a server cannot fill a master's memory. */
+/** Captures SSH command output up to a limit, so that a server cannot exhaust a master's memory. */
 final class BoundedOutput extends OutputStream {
 
     private final int most;

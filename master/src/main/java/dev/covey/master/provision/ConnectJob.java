@@ -13,13 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Carries out operations that bring a server into the cluster over SSH. */
+/** Installs Covey on a server over SSH and joins it to this cluster. */
 public final class ConnectJob implements Job {
 
     /** The type of these operations. */
     public static final String TYPE = "node-connect";
 
-    /** The parameter with the node's roles, with commas between them. */
+    /** The parameter that holds the node's comma-separated roles. */
     public static final String ROLES = "roles";
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
@@ -27,9 +27,9 @@ public final class ConnectJob implements Job {
     private final Ports ports;
 
     /**
-     * What the job needs of the cluster.
+     * The job's dependencies.
      *
-     * @param masters where a server must be able to reach masters
+     * @param masters master addresses that the server must be able to reach
      */
     public record Ports(
             Installer installer,
@@ -37,16 +37,16 @@ public final class ConnectJob implements Job {
             Invitation invitation,
             Consumer<Duration> pause) {}
 
-    /** Lets a server into the cluster. Safe for use by many threads; may block. */
+    /** Issues and revokes join strings. Thread-safe; may block. */
     public interface Invitation {
-        /** Makes a one-time join string for these roles. */
+        /** Creates a one-time join string for these roles. */
         String make(String roles);
 
-        /** Makes a join string void and removes whatever node it let in. */
+        /** Revokes a join string and removes any node it admitted. */
         void withdraw(String joinString);
     }
 
-    /** A job with these ports. */
+    /** Creates the job. */
     public ConnectJob(Ports ports) {
         this.ports = ports;
     }
@@ -61,7 +61,7 @@ public final class ConnectJob implements Job {
         return Stage.ofJoining();
     }
 
-    /** Not: the credentials were in the memory of the master that is gone. */
+    /** Returns false: the SSH credentials exist only in this master's memory. */
     @Override
     public boolean resumable() {
         return false;
@@ -78,7 +78,7 @@ public final class ConnectJob implements Job {
         }
     }
 
-    /** Else a node that never came would keep its name and address from the next attempt. */
+    /** Rolls back the join, freeing the node's name and address for a retry. */
     private void withdraw(JobContext context, String joinString) {
         try {
             if (!joinString.isEmpty()) {

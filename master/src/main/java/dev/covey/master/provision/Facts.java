@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a server is, as it says itself.
+ * The operating system, memory and disk that a server reports before installation.
  *
  * @param freeMiB free space where the program and its data go
  * @param occupied true if a node lives there already
@@ -58,7 +58,7 @@ record Facts(
         return facts;
     }
 
-    /** Refuses what cannot become a node, naming every reason. */
+    /** Throws if the server cannot become a node, listing every reason. */
     void check() {
         List<String> faults = new ArrayList<>();
         if (!system.equals("Linux")) {
@@ -96,7 +96,7 @@ record Facts(
         return digits.matches("[0-9]{1,15}") ? Long.parseLong(digits) : 0;
     }
 
-    /** In one line, as a person would say it. */
+    /** Returns a one-line summary for the operation's log. */
     @Override
     public String toString() {
         return "%s, %s, %s; %s of memory, %s of disk free"

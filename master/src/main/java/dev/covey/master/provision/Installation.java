@@ -10,16 +10,16 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Brings the program to one server, and the server to its purpose. Every step that changes the
+ * Installs Covey on one server and then runs the post-install action. Every step that changes the
  * server leaves behind how it is undone; when a later one fails, all are undone in reverse. Blocks;
  * for one thread, used once.
  */
 final class Installation {
 
-    /** The link to the program's folder; as the installation script has it. */
+    /** The symlink to the installed version, matching the install script. */
     private static final String HOME = "/opt/covey";
 
-    /** The program, once it is installed. */
+    /** The path of the installed executable. */
     static final String PROGRAM = HOME + "/bin/covey";
 
     private static final String LINK = "/usr/local/bin/covey";
@@ -38,7 +38,7 @@ final class Installation {
         this.purpose = purpose;
     }
 
-    /** Does it and returns the id of what the server has become. */
+    /** Runs the installation and returns the id of the new node or cluster. */
     String run(Ssh ssh) {
         progress.started(Stage.CONNECT);
         try (Shell shell = ssh.login(order.server(), order.hostKey(), order.login())) {
@@ -59,7 +59,7 @@ final class Installation {
         }
     }
 
-    /** The server does its work by now: what is left behind in /tmp is no failure. */
+    /** Deletes the uploaded package. A failure is only logged, as the install has succeeded. */
     private void tidy(Root root, String archive) {
         try {
             if (!archive.isEmpty()) {
@@ -80,7 +80,9 @@ final class Installation {
         progress.ended(Stage.CHECK, "its clock says " + clock.output().strip() + " UTC");
     }
 
-    /** Returns where the package lies on the server; empty if it is installed there already. */
+    /**
+     * Uploads the package and returns its remote path; empty if this version is already installed.
+     */
     private String upload(Shell shell, Root root) {
         progress.started(Stage.UPLOAD);
         if (root.run("test -e " + folder() + "/.complete", "", SHORT).ok()) {
@@ -111,7 +113,9 @@ final class Installation {
         return archive;
     }
 
-    /** Each version has a folder of its own, so that one that runs keeps its files. */
+    /**
+     * Returns this version's directory. Each version has its own, so a running one keeps its files.
+     */
     private String folder() {
         return HOME + "-" + order.digest().substring(0, 16);
     }
@@ -150,7 +154,9 @@ final class Installation {
         progress.ended(Stage.INSTALL, "Covey " + order.version() + " is in " + folder());
     }
 
-    /** Points both links at this version, each in one step; undone, they point where they did. */
+    /**
+     * Switches each of the two symlinks to this version atomically and registers their rollback.
+     */
     private void link(Root root) {
         String before = root.run("readlink " + HOME, "", SHORT).output().strip();
         undo.push(

@@ -10,24 +10,23 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Installs the program where an operation says, with what was given to log in. Safe for use by many
- * threads; blocks.
+ * Runs the SSH installation that an operation describes. Safe for use by many threads; blocks.
  *
  * @param bundle the package for servers; made when it is first asked for, which may take a minute
  * @param version of Covey in the package
  */
 public record Installer(Vault vault, Supplier<Parcel> bundle, String version) {
 
-    /** Names of the operation's parameters. */
+    /** The operation parameter with the server's host. */
     public static final String HOST = "host";
 
     /** The SSH port. */
     public static final String PORT = "port";
 
-    /** Whom to log in as. */
+    /** The SSH user. */
     public static final String USER = "user";
 
-    /** The fingerprint that the server must show. */
+    /** The expected host key fingerprint. */
     public static final String HOST_KEY = "hostKey";
 
     /** The name of the node or cluster; empty for the server's host name. */
@@ -43,7 +42,7 @@ public record Installer(Vault vault, Supplier<Parcel> bundle, String version) {
      */
     public record Parcel(Path file, String digest) {}
 
-    /** Does it and returns what the server has become. */
+    /** Runs the installation and returns the id of the new node or cluster. */
     String run(JobContext context, Function<Progress, Purpose> purpose) {
         Login login = vault.take(context.operation());
         Progress progress = new Telling(context);
@@ -63,12 +62,12 @@ public record Installer(Vault vault, Supplier<Parcel> bundle, String version) {
                 server, need(given, HOST_KEY), login, parcel.file(), parcel.digest(), version);
     }
 
-    /** A parameter that every operation of its type has. */
+    /** Returns a required parameter. */
     static String need(Map<String, String> given, String name) {
         return Objects.requireNonNull(given.get(name), name);
     }
 
-    /** Passes progress on to the operation; a job that must end ends here. */
+    /** Forwards progress to the operation, and throws if the job must stop. */
     private record Telling(JobContext context) implements Progress {
         @Override
         public void started(Stage stage) {

@@ -9,15 +9,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Makes a server a node of this cluster.
+ * Joins a freshly installed server to this cluster and waits until it is Ready.
  *
- * @param host what users and other nodes dial
- * @param name of the node; empty for the server's host name
- * @param zone of the node; empty for none
- * @param masters what the server must be able to reach, at least one of them
- * @param joinString makes a fresh one-time join string for the node's roles
- * @param ready whether the node with this id reports to the cluster
- * @param pause lets about half a second pass between two looks
+ * @param host the node's public address
+ * @param name empty for the server's host name
+ * @param zone empty for none
+ * @param masters the server must reach at least one of these
+ * @param joinString creates a one-time join string for the node's roles
+ * @param ready whether the node with this id is Ready
+ * @param pause sleeps about half a second between checks
  */
 record Joining(
         String host,

@@ -1,9 +1,9 @@
 package dev.covey.master.provision;
 
-/** How to log in to a server. Never stored, never printed. */
+/** The password or key for an SSH login. Never stored, never printed. */
 public sealed interface Login {
 
-    /** With a password, which sudo is given too where it asks for one. */
+    /** A password, also used for sudo if required. */
     record Password(String value) implements Login {
         @Override
         public String toString() {
@@ -11,7 +11,7 @@ public sealed interface Login {
         }
     }
 
-    /** With an unencrypted private key in OpenSSH, PKCS#8 or PEM form. */
+    /** An unencrypted private key in OpenSSH, PKCS#8 or PEM format. */
     record PrivateKey(String text) implements Login {
         @Override
         public String toString() {

@@ -12,7 +12,7 @@ import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.config.keys.FilePasswordProvider;
 import org.apache.sshd.common.util.security.SecurityUtils;
 
-/** Gives a session what it logs in with. */
+/** Adds credentials to an SSH session. */
 final class Logins {
 
     private static final int LARGEST_KEY = 64 * 1024;
@@ -26,7 +26,7 @@ final class Logins {
         }
     }
 
-    /** Reads a private key; used before connecting too, to refuse one that cannot be read. */
+    /** Parses a private key. Also used to validate it before connecting. */
     static KeyPair read(String text) {
         if (text.length() > LARGEST_KEY) {
             throw unreadable("it is too long");

@@ -3,7 +3,7 @@ package dev.covey.master.provision;
 import java.nio.file.Path;
 
 /**
- * What is to be installed where.
+ * The server and settings for one installation.
  *
  * @param hostKey fingerprint that the server must show
  * @param bundle the self-contained package, a gzipped tar archive of one folder {@code covey}

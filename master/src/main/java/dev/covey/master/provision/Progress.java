@@ -1,9 +1,12 @@
 package dev.covey.master.provision;
 
-/** Hears how an installation goes. Called from one thread; may block, and may throw to stop it. */
+/**
+ * Receives the progress of an installation. Called from one thread; may block, and may throw to
+ * stop it.
+ */
 public interface Progress {
 
-    /** A stage begins. */
+    /** Called when a stage starts. */
     void started(Stage stage);
 
     /** A stage has succeeded; {@code message} says what was found or done. */

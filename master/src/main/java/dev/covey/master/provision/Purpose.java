@@ -1,11 +1,17 @@
 package dev.covey.master.provision;
 
-/** What becomes of a server that has the program. Blocks; for one thread. */
+/**
+ * The action after installation: joining this cluster or creating a new one. Blocks; for one
+ * thread.
+ */
 interface Purpose {
 
-    /** Refuses a server that could not do it, before anything is changed there. */
+    /** Throws if the server is unsuitable. Called before anything is changed. */
     void check(Root root);
 
-    /** Does it and returns the id of what came of it; half of it is undone by uninstalling. */
+    /**
+     * Runs the action and returns the new node's or cluster's id. Uninstalling undoes a partial
+     * run.
+     */
     String fulfil(Root root);
 }

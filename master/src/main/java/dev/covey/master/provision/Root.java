@@ -4,7 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.time.Duration;
 
-/** Runs commands as root over a login: directly, by sudo without, or by sudo with the password. */
+/** Runs commands as root over SSH, either directly or through sudo with or without a password. */
 final class Root {
 
     private enum Way {
@@ -23,7 +23,7 @@ final class Root {
         this.password = password;
     }
 
-    /** Finds the way; a user who cannot become root is refused. */
+    /** Detects how to become root; throws if the user cannot. */
     static Root find(Shell shell, Server server, Login login) {
         Duration bound = Duration.ofSeconds(20);
         if (shell.run("id -u", "", bound).output().strip().equals("0")) {
@@ -53,7 +53,8 @@ final class Root {
             case DIRECT -> shell.run(quoted, input, bound);
             case SUDO -> shell.run("sudo -n " + quoted, input, bound);
             case SUDO_WITH_PASSWORD ->
-                    // Without -k a remembered login would leave the password to the command.
+                    // Without -k, cached sudo credentials would leave the password on the
+                    // command's stdin.
                     shell.run("sudo -k -S -p '' " + quoted, password + "\n" + input, bound);
         };
     }
@@ -70,13 +71,13 @@ final class Root {
         return result.output();
     }
 
-    /** The last line of an output: where a command of Covey has the bare value. */
+    /** Returns the last line of output, where Covey commands print the bare value. */
     static String last(String output) {
         String text = output.strip();
         return text.substring(text.lastIndexOf('\n') + 1).strip();
     }
 
-    /** One word for a POSIX shell. */
+    /** Quotes text as one POSIX shell word. */
     static String quote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }

@@ -3,7 +3,7 @@ package dev.covey.master.provision;
 import dev.covey.model.Check;
 
 /**
- * A server to log in to.
+ * The address and user of an SSH server.
  *
  * @param user whom to log in as; root, or one that may use sudo
  */

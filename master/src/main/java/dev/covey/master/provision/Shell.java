@@ -16,7 +16,7 @@ import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.session.ClientSession;
 
-/** A login on a server: runs commands and sends files. For one thread at a time. */
+/** An authenticated SSH session that runs commands and uploads files. Not thread-safe. */
 public final class Shell implements AutoCloseable {
 
     private static final int MOST_OUTPUT = 64 * 1024;
@@ -41,7 +41,7 @@ public final class Shell implements AutoCloseable {
             return exit == 0;
         }
 
-        /** The last line of what it complained about, for people. */
+        /** Returns the last line of the error output, for messages. */
         public String complaint() {
             String all = (error.isBlank() ? output : error).strip();
             String last = all.substring(all.lastIndexOf('\n') + 1).strip();
@@ -72,10 +72,7 @@ public final class Shell implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends a file; the consumer hears how many bytes are through. Needs no SFTP on the server,
-     * only a shell.
-     */
+    /** Uploads a file and reports the bytes sent. Needs only a shell on the server, not SFTP. */
     public void send(Path file, String target, LongConsumer progress) {
         try (ChannelExec channel = session.createExecChannel("cat > " + Root.quote(target))) {
             channel.open().verify(Duration.ofSeconds(10));

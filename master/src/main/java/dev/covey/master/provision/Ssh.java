@@ -40,7 +40,7 @@ public final class Ssh implements AutoCloseable {
         client.start();
     }
 
-    /** The fingerprint of a server's host key, such as {@code SHA256:…}; logs in as nobody. */
+    /** Returns a server's host key fingerprint, such as {@code SHA256:…}, without logging in. */
     public String hostKey(Server server) {
         HostKey hostKey = new HostKey(null);
         try (ClientSession session = connect(server, hostKey)) {
@@ -82,7 +82,7 @@ public final class Ssh implements AutoCloseable {
                 .getSession();
     }
 
-    /** Runs during the key exchange, before anything is said to the server. */
+    /** Verifies the host key during key exchange, before any credentials are sent. */
     private static boolean verify(ClientSession session, SocketAddress from, PublicKey key) {
         HostKey hostKey =
                 Objects.requireNonNull(session.getConnectionContext().getAttribute(HOST_KEY));
@@ -91,7 +91,7 @@ public final class Ssh implements AutoCloseable {
         return hostKey.expected == null || hostKey.expected.equals(found);
     }
 
-    /** What one connection expects and has seen. */
+    /** The expected and the presented host key of one connection. */
     private static final class HostKey {
         private final @Nullable String expected;
         private volatile @Nullable String seen;
@@ -132,7 +132,7 @@ public final class Ssh implements AutoCloseable {
                                 + " sure before you accept it."));
     }
 
-    /** Without the library's names for its own parts, and without bytes that the other end sent. */
+    /** Returns the error message without library internals or control characters. */
     private static String reason(IOException e) {
         String message = e.getMessage();
         return message == null

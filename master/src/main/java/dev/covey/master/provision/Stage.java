@@ -3,7 +3,7 @@ package dev.covey.master.provision;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The stages of what is done to a server over SSH, in order. */
+/** The stages of provisioning a server over SSH, in order. */
 public enum Stage {
     CONNECT("Connect"),
     CHECK("Check"),
@@ -36,7 +36,7 @@ public enum Stage {
         return Stream.concat(FIRST.stream(), Stream.of(last)).map(Stage::title).toList();
     }
 
-    /** What people see. */
+    /** Returns the title shown to users. */
     public String title() {
         return title;
     }

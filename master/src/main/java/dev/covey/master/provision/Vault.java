@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Credentials that wait for their operation to start: in memory only, each taken once, gone after
- * ten minutes. Safe from any thread.
+ * Holds credentials in memory until their operation starts. Each can be taken once and expires
+ * after ten minutes. Thread-safe.
  */
 public final class Vault {
 
@@ -22,19 +22,19 @@ public final class Vault {
     private final Map<String, Kept> byOperation = new LinkedHashMap<>();
     private final LongSupplier nanos;
 
-    /** Measures time on a monotonic clock of nanoseconds. */
+    /** Creates an empty holder that uses this monotonic nanosecond clock. */
     public Vault(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** Keeps credentials for an operation; the oldest go when there are too many. */
+    /** Stores an operation's credentials, evicting the oldest when full. */
     public synchronized void keep(String operation, Login login) {
         sweep();
         byOperation.put(operation, new Kept(login, nanos.getAsLong()));
     }
 
     /**
-     * Hands out and forgets.
+     * Returns and removes an operation's credentials.
      *
      * @throws ProblemException if they are gone
      */

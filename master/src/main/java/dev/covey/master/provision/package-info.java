@@ -1,10 +1,9 @@
 /**
- * Brings a bare server into the cluster over SSH: the only package that knows the SSH library.
+ * Installs Covey on bare servers over SSH. Only this package uses the SSH library.
  *
- * <p>A server needs an SSH login with root or sudo and nothing else: the program, its Java runtime
- * and the core are sent to it. The host key is shown and pinned before anything is said to the
- * server; credentials live in memory for one attempt and are never written down. What fails leaves
- * the server as it was.
+ * <p>A server needs only an SSH login with root or sudo; the program, Java runtime and VPN core are
+ * uploaded. The host key is confirmed and pinned before logging in. Credentials stay in memory for
+ * one attempt. A failed installation is rolled back.
  */
 @NullMarked
 package dev.covey.master.provision;

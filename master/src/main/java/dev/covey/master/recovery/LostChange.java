@@ -22,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change that a recovery left behind, because only masters had it that were left outside.
+ * A write that a forced recovery lost, because only excluded masters had it.
  *
  * @param what created, changed or deleted
  * @param kind such as {@code route}
@@ -39,7 +39,7 @@ public record LostChange(
 
     private static final Set<Kind> NOT_SHOWN = EnumSet.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION);
 
-    /** All in some commits that people know by a name. */
+    /** Extracts the changes to user-visible resources from commits. */
     public static List<LostChange> of(List<Commit> commits) {
         List<LostChange> changes = new ArrayList<>();
         for (Commit commit : commits) {
@@ -93,7 +93,7 @@ public record LostChange(
                 .findFirst();
     }
 
-    /** The resource in a row, if it is one of a kind and this version can read it. */
+    /** Decodes a row; empty if it is of another kind or unreadable by this version. */
     private static Optional<Resource<Spec, Status>> resource(KeyValue row, Kind kind) {
         if (row.value().isEmpty() || !row.key().utf8().startsWith(Key.specPrefix(kind))) {
             return Optional.empty();

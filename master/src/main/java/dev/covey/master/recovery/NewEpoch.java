@@ -18,9 +18,8 @@ import dev.covey.runtime.store.PreparedTransaction;
 import java.util.stream.Collectors;
 
 /**
- * Makes the state that a cluster goes on with: the survivor's, or that of a backup, under the next
- * incarnation, without the lost masters and their inbounds, without join strings and sessions, and
- * with a row that says how it came about.
+ * Builds the database contents after a recovery or restore: a new incarnation without the lost
+ * masters, their inbounds, join strings and sessions.
  *
  * @param cause the audit's word for what was done
  * @param event the same as the reason of an event

@@ -1,6 +1,6 @@
 /**
- * A cluster that goes on in a new epoch: what it begins with when a master goes on alone or comes
- * back from a backup, and what was left behind.
+ * Builds the initial state after a forced recovery or restore, and lists the changes that were
+ * lost.
  */
 @NullMarked
 package dev.covey.master.recovery;

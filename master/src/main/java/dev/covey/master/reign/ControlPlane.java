@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The management of a cluster on one master: while this master is the active one it runs
- * controllers and talks with agents; while it is not it tells agents who is. Follows the store's
- * leadership by itself between {@link #start} and {@link #close}. Safe for use by many threads.
+ * Runs the controllers and agent sessions while this master is active, and redirects agents
+ * otherwise. Follows the store's leadership by itself between {@link #start} and {@link #close}.
+ * Safe for use by many threads.
  */
 public final class ControlPlane implements Reception, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
@@ -37,13 +37,13 @@ public final class ControlPlane implements Reception, AutoCloseable {
     private @Nullable Reign reign;
     private Leadership.@Nullable Registration registration;
 
-    /** Equips a master. */
+    /** Creates a master's control plane. */
     public ControlPlane(Seat seat, Drive drive) {
         this.seat = seat;
         this.drive = drive;
     }
 
-    /** Begins to follow the leadership. */
+    /** Starts following leadership changes. */
     public ControlPlane start() {
         Leadership.Registration following = store().leadership().onChange(this::follow);
         synchronized (this) {
@@ -101,7 +101,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
         return journal.all();
     }
 
-    /** Asks a node to do something, if it has a session with this master. */
+    /** Sends a request to a node, if it has a session with this master. */
     public void ask(String node, Errand errand) {
         Reign now;
         synchronized (this) {
@@ -125,7 +125,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
         Optional<String> active = store().leadership().standing().leader();
         Refused.Builder refused =
                 Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
-        // Without knowing better, the list that the agent has is the better one.
+        // If the leader is unknown, let the agent keep its own list.
         if (active.isPresent() && !active.equals(Optional.of(seat.self()))) {
 
             Masters list = MasterList.of(new Resources(store().view()), active);
@@ -145,7 +145,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
         };
     }
 
-    /** Ends the reign, if there is one, and follows no longer. */
+    /** Ends the current leader term, if any, and stops following leadership. */
     @Override
     public synchronized void close() {
         if (registration != null) {

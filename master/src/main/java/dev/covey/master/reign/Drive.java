@@ -3,22 +3,22 @@ package dev.covey.master.reign;
 import dev.covey.runtime.task.Loop;
 import dev.covey.runtime.time.Clock;
 
-/** Sets step machines going: each on a thread of its own, or all in one under virtual time. */
+/** Runs step machines, on real threads or in the simulator's virtual time. */
 @FunctionalInterface
 public interface Drive {
-    /** Begins to step a machine. */
+    /** Starts running a step machine. */
     Driven start(String name, Loop.Step machine);
 
-    /** A machine that is being stepped. Safe for use by many threads. */
+    /** A handle to a running step machine. Thread-safe. */
     interface Driven {
-        /** Makes it step soon. */
+        /** Requests a step as soon as possible. */
         void wake();
 
-        /** Ends it after the present step. */
+        /** Stops the machine after the current step. */
         void close();
     }
 
-    /** A thread for each. */
+    /** Returns a scheduler that runs each machine on its own thread. */
     static Drive threads(Clock clock) {
         return (name, machine) -> {
             Loop loop = new Loop(name, machine, clock).start();

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The last thousand decisions of controllers, for whoever asks why. Safe for use by many threads.
+ * Keeps the last thousand controller decisions for troubleshooting. Safe for use by many threads.
  */
 final class Journal {
     private static final int MOST = 1_000;

@@ -57,9 +57,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** One reign of this master. Safe for use by many threads. */
+/**
+ * The controllers and dispatcher of one period in which this master leads. Safe for use by many
+ * threads.
+ */
 final class Reign {
-    /** Servers that look into messages take their time. */
+    /** Generous, because mail servers that scan content can be slow. */
     private static final Duration MAILED_WITHIN = Duration.ofMinutes(1);
 
     private final Epoch epoch;
@@ -104,7 +107,7 @@ final class Reign {
         running.add(sessions);
     }
 
-    /** A machine that is stepped, and can be woken before it is. */
+    /** A step machine handle that is safe to wake before the machine starts. */
     private static final class Running implements Runnable {
         private volatile Drive.Driven driven =
                 new Drive.Driven() {
@@ -136,14 +139,14 @@ final class Reign {
         }
     }
 
-    /** Sets everything going. */
+    /** Starts the controllers and the dispatcher. */
     void start(Drive drive) {
         engine.start();
         running.get(0).start(drive, "controllers " + epoch, engine, engine::isOver);
         running.get(1).start(drive, "dispatch " + epoch, dispatch, dispatch::isFinished);
     }
 
-    /** Has everything end, which it does in its own next step. */
+    /** Asks the controllers and the dispatcher to stop at their next step. */
     void end() {
         engine.stop();
         dispatch.stop();
@@ -158,7 +161,7 @@ final class Reign {
         return dispatch;
     }
 
-    /** The engine, to nudge. */
+    /** Returns the controller engine. */
     Engine engine() {
         return engine;
     }
@@ -201,7 +204,7 @@ final class Reign {
                 };
     }
 
-    /** Swept in this order: the one with a key for each user comes last. */
+    /** Returns the controllers in resync order; the one with a key per user comes last. */
     private List<Controller> controllers() {
         return List.of(
                 new MembershipController(liveness(), this::inGroup),
@@ -233,7 +236,7 @@ final class Reign {
         return seat.store().quorum().view().member(node).isPresent();
     }
 
-    /** A leader goes by a membership that is not committed yet, so who is being removed counts. */
+    /** Includes nodes being removed, because the leader's membership may be uncommitted. */
     private boolean mayBeInGroup(String node) {
         return inGroup(node) || QuorumController.isRemoving(seat.store().store().view(), node);
     }

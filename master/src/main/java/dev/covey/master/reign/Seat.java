@@ -15,7 +15,7 @@ import dev.covey.runtime.time.Clock;
 import java.util.concurrent.Executor;
 
 /**
- * What a master is equipped with, whether it reigns or not.
+ * The dependencies of a master that last across leader terms.
  *
  * @param self its node id
  * @param store and the membership of its group
@@ -36,7 +36,7 @@ public record Seat(
         Executor threads,
         HostAddresses host) {
 
-    /** On a machine whose addresses stay. */
+    /** Creates a context for a machine that cannot hold a virtual IP. */
     public Seat(
             String self,
             Storage store,
@@ -50,15 +50,15 @@ public record Seat(
     }
 
     /**
-     * The store and its group.
+     * The store and its Raft group.
      *
-     * @param decoded what was decoded of the store; shared with all who read it on this master
+     * @param decoded resource cache shared by all readers on this master
      */
     public record Storage(Store store, Decoded decoded, Quorum quorum) {}
 
     /** The clocks. */
     public record Timing(Clock clock, ClusterTime cluster) {}
 
-    /** What takes the keys of a master. */
+    /** The operations that need the master keys. */
     public record Secrets(Opener opener, Issuer issuer, Signer signer) {}
 }

@@ -1,7 +1,6 @@
 /**
- * What only the active master runs, started and stopped with its leadership: controllers, dispatch
- * and compaction. Each reign has fresh ones, under its own epoch; nothing is carried over in
- * memory.
+ * Starts the controllers and the agent dispatcher when this master becomes active and stops them
+ * when it no longer is. Each leader term creates new ones under its own epoch.
  */
 @NullMarked
 package dev.covey.master.reign;

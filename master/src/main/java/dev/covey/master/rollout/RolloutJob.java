@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Waits until the instances of an elastic cluster are as they are to be. The cluster's controller
- * sees to that, with or without this job: to cancel it ends the waiting only.
+ * Reports the progress of an elastic cluster's update until it completes or fails. The cluster's
+ * controller sees to that, with or without this job: to cancel it ends the waiting only.
  *
  * @param pause lets that much time pass
  */
@@ -35,7 +35,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
     private static final String WAIT = "Wait for healthy instances";
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    /** How long nothing may change before it is a failure. */
+    /** How long a rollout may make no progress before it fails. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     @Override
@@ -81,7 +81,8 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
                 context.log(says);
                 said = says;
             }
-            // How many answer comes first; what ails the others changes forever.
+            // Only the first sentence (the healthy count) shows progress; error details keep
+            // changing.
             if (reached.add(says.split("\\. ", 2)[0])) {
                 since = clock.nanos();
             }
@@ -112,7 +113,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
                 : Optional.empty();
     }
 
-    /** Whether as many are new as were to be at first. */
+    /** Returns the result once the canary instances are healthy; empty until then. */
     private static Optional<String> tried(
             Resources now, String id, ElasticSpec spec, ElasticState state) {
         long fresh =

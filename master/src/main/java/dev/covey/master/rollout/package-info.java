@@ -1,4 +1,4 @@
-/** Operations that tell how far a change of an elastic cluster is. They change nothing. */
+/** Reports the progress of an elastic cluster's rollout as an operation. It only observes. */
 @NullMarked
 package dev.covey.master.rollout;
 

@@ -20,16 +20,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Puts a new authority in the place of the cluster's. All nodes believe both before the first gets
- * a certificate from the new one, and all have one before the old one is given up. How far it has
- * come is in the row of {@link ClusterTrust}, from which the next active master goes on.
+ * Rotates the cluster CA. All nodes believe both before the first gets a certificate from the new
+ * one, and all have one before the old one is given up. How far it has come is in the row of {@link
+ * ClusterTrust}, from which the next active master goes on.
  */
 public final class AuthorityRotation implements Job {
 
     private final Ports ports;
     private final Heirs heirs;
 
-    /** A job with these ports. */
+    /** Creates the job. */
     public AuthorityRotation(Ports ports, Heirs heirs) {
         this.ports = ports;
         this.heirs = heirs;
@@ -71,7 +71,7 @@ public final class AuthorityRotation implements Job {
                 .formatted(now.issuing().read().getSubjectX500Principal().getName());
     }
 
-    /** Until the heir issues, all can be as it was. */
+    /** Waits until nodes trust the new CA. Cancelling at this stage rolls the rotation back. */
     private void introduce(JobContext context, Anchor heir) throws InterruptedException {
         try {
             context.stage(Stage.BELIEVE.title());
@@ -102,7 +102,7 @@ public final class AuthorityRotation implements Job {
         return settled;
     }
 
-    /** They name the old authority, which no master shows any more. */
+    /** Deletes all join strings, because they pin the old CA. */
     private void dropJoinStrings(JobContext context) throws InterruptedException {
         List<Resource<JoinStringSpec, JoinStringStatus>> all =
                 context.resources().list(Type.JOIN_STRING);

@@ -11,9 +11,8 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
- * Makes authorities that are to take the place of the cluster's. Their keys are sealed for masters
- * and go into the database: so all masters have them at the same moment, and so has the next active
- * one.
+ * Creates the next cluster CA for a rotation. Their keys are sealed for masters and go into the
+ * database: so all masters have them at the same moment, and so has the next active one.
  *
  * @param issuing the authority that issues now
  * @param time cluster time
@@ -21,12 +20,12 @@ import java.util.function.Supplier;
 public record Heirs(
         Supplier<Authority> issuing, Seals seals, InstantSource time, Randomness random) {
 
-    /** What the cluster believes as long as nobody has changed it. */
+    /** Returns the trust state before any rotation. */
     ClusterTrust founding() {
         return ClusterTrust.in(Anchor.founding(issuing.get().certificate()));
     }
 
-    /** A new authority for which the one that issues now vouches. */
+    /** Creates a new CA, cross-signed by the current one. */
     Anchor after(Anchor now) {
         Authority old = issuing.get();
         Instant at = time.instant();

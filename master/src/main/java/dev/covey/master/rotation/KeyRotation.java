@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Gives nodes new keys and certificates while they run. A node makes its key itself, and is known
- * by the old one, too, until it shows the new one; so it does not matter whether this job sees it.
+ * Rotates node keys and certificates without downtime. Each node generates its own key, and the old
+ * one stays valid until it presents the new one, so the job can stop at any point.
  */
 public final class KeyRotation implements Job {
 
@@ -23,7 +23,7 @@ public final class KeyRotation implements Job {
 
     private final Ports ports;
 
-    /** A job with these ports. */
+    /** Creates the job. */
     public KeyRotation(Ports ports) {
         this.ports = ports;
     }
@@ -68,8 +68,8 @@ public final class KeyRotation implements Job {
     }
 
     /**
-     * A master that is away would not know a new key of the others when it comes back, and refuse
-     * them. Workers are known to whoever leads.
+     * Returns whether a node may rotate while a master is offline. Only workers may: the returning
+     * master would reject its peers' new keys.
      */
     private static boolean keeps(JobContext context, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().mayVote()) {

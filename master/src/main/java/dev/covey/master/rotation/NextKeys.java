@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the cluster know a node by its next key before that is certified. A master's must be on the
- * disks of all masters first: one that comes back must recognise whoever leads by then. Safe from
- * any thread; does not block.
+ * Registers a node's next key before it is certified. A master's must be on the disks of all
+ * masters first: one that comes back must recognise whoever leads by then. Safe from any thread;
+ * does not block.
  */
 public final class NextKeys {
 
@@ -42,7 +42,7 @@ public final class NextKeys {
     private final ConcurrentHashMap<String, CompletableFuture<Void>> waiting =
             new ConcurrentHashMap<>();
 
-    /** Keys that these commands accept. */
+    /** Creates an instance that records keys through these commands. */
     public NextKeys(Commands commands, Quorum quorum, Ids ids, Tasks tasks) {
         this.commands = commands;
         this.quorum = quorum;
@@ -50,7 +50,7 @@ public final class NextKeys {
         this.tasks = tasks;
     }
 
-    /** Ends once a node may be given a certificate for its next key; refuses one not asked for. */
+    /** Completes once a node's new key may be certified; fails if no rotation was requested. */
     public CompletionStage<Void> accept(Resource<NodeSpec, NodeStatus> node, String pin) {
         CompletionStage<?> accepted = run(new AcceptKey(node.id(), pin));
         return node.spec().mayVote()
@@ -58,7 +58,7 @@ public final class NextKeys {
                 : accepted.thenAccept(_ -> {});
     }
 
-    /** A node shows its next key. */
+    /** Completes the rotation of a node that has presented its new key. */
     public void replaced(String node) {
         var _ =
                 run(new TakeKey(node))
@@ -78,7 +78,7 @@ public final class NextKeys {
                 command);
     }
 
-    /** However often it is asked, one looks. */
+    /** Waits for replication to all members. Concurrent callers share one poll. */
     private CompletableFuture<Void> known(String node) {
         return waiting.computeIfAbsent(
                 node,

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What rotations work with.
+ * The dependencies of key and CA rotations.
  *
  * @param pause lets that much time pass
  */
@@ -31,22 +31,22 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
     private static final int MOST_NAMES = 5;
 
     /**
-     * Runs a command in the name of who asked for the operation.
+     * Runs a command on behalf of the operation's initiator.
      *
-     * @param step unique in the attempt
+     * @param step unique within the attempt
      */
     void command(JobContext context, String step, Command command) throws InterruptedException {
         context.step();
         new Steps(commands).run(context, step, command);
     }
 
-    /** Takes something back though the operation was cancelled. */
+    /** Runs a rollback command, even if the operation was cancelled. */
     void undo(JobContext context, Command command) throws InterruptedException {
         context.scope().confirmNow();
         new Steps(commands).run(context, "undo", command);
     }
 
-    /** Whether somebody has asked the operation to stop. */
+    /** Returns whether the operation was cancelled. */
     boolean isCancelled(JobContext context) {
         return context.resources()
                 .get(Type.OPERATION, context.operation())
@@ -54,7 +54,7 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
                 .isPresent();
     }
 
-    /** Whether every member of the masters' group answers and keeps up, as its leader sees it. */
+    /** Returns whether every Raft member is reachable and caught up. */
     boolean allMastersAreHere() {
         QuorumView view = quorum.view();
         return view.members().stream()
@@ -62,7 +62,7 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
                 .allMatch(member -> view.answers(member) && quorum.caughtUp(member.node()));
     }
 
-    /** The nodes that are there now. */
+    /** Returns the Ready nodes. */
     static List<Resource<NodeSpec, NodeStatus>> ready(JobContext context) {
         return context.resources().list(Type.NODE).stream().filter(Ports::isReady).toList();
     }
@@ -72,10 +72,10 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
     }
 
     /**
-     * Waits for all nodes that are there. Who goes away meanwhile is not waited for.
+     * Waits until all supplied nodes are done.
      *
-     * @param nodes asked again and again
-     * @param what they are to do, for a person
+     * @param nodes re-evaluated on each poll, so nodes that go offline are skipped
+     * @param what the expected action, for the error message
      */
     void until(
             JobContext context,

@@ -1,6 +1,6 @@
 package dev.covey.master.rotation;
 
-/** What the change of an authority goes through, in order. */
+/** The stages of a CA rotation, in order. */
 enum Stage {
     MAKE("Create a new CA"),
     BELIEVE("Trust both CAs on every node"),
@@ -13,7 +13,7 @@ enum Stage {
         this.title = title;
     }
 
-    /** What people read. */
+    /** Returns the title shown to users. */
     String title() {
         return title;
     }

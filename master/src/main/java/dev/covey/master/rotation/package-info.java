@@ -1,7 +1,6 @@
 /**
- * Replaces what the cluster's trust stands on while everything goes on: the keys and certificates
- * of nodes, and the authority that issues them. No connection is ended for it; whoever is away
- * meanwhile is known by its pinned key when it returns.
+ * Rotates node keys, certificates and the cluster CA without closing connections. A node that is
+ * offline meanwhile is recognized by its pinned key when it returns.
  */
 @NullMarked
 package dev.covey.master.rotation;

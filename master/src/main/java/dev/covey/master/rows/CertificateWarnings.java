@@ -6,8 +6,8 @@ import dev.covey.runtime.store.View;
 import java.util.List;
 
 /**
- * What an administrator should know of the certificates of one node, in the row {@code
- * w/certificate/ID}; there is none while all is well.
+ * Warnings about one node's certificates, in the row {@code w/certificate/ID}, which exists only
+ * while there are any.
  *
  * @param warnings one sentence or two each
  */
@@ -16,7 +16,7 @@ public record CertificateWarnings(List<String> warnings) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "w/certificate/";
 
-    /** What each begins with. */
+    /** The prefix of every warning. */
     public static final String BEGINNING = "The certificate of ";
 
     private static final int MOST = 20;
@@ -31,7 +31,7 @@ public record CertificateWarnings(List<String> warnings) {
         return PREFIX + node;
     }
 
-    /** Those of all nodes; what several say is there once. */
+    /** Returns the distinct warnings of all nodes. */
     public static List<String> all(View view) {
         return view.list(PREFIX).stream()
                 .map(row -> Json.read(row.value(), CertificateWarnings.class))

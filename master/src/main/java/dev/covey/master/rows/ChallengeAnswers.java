@@ -6,8 +6,8 @@ import dev.covey.runtime.store.View;
 import java.util.Map;
 
 /**
- * What masters answer to an ACME service that tests whose a name is, in the row {@code
- * e/acme-answers}: the service may come to any of them (RFC 8555, 8.3).
+ * Pending HTTP-01 challenge responses (RFC 8555, 8.3), in the row {@code e/acme-answers} so that
+ * any master can serve them.
  *
  * @param byToken what each of the service's tokens is answered with; nothing of it is secret
  */
@@ -16,7 +16,7 @@ public record ChallengeAnswers(Map<String, String> byToken) {
     /** The key of the row. */
     public static final String ROW = "e/acme-answers";
 
-    /** No name is tested. */
+    /** No pending challenges. */
     public static final ChallengeAnswers NONE = new ChallengeAnswers(Map.of());
 
     /** Copies the map. */
@@ -24,7 +24,7 @@ public record ChallengeAnswers(Map<String, String> byToken) {
         byToken = Map.copyOf(byToken);
     }
 
-    /** What the store says. */
+    /** Reads the challenge responses from the store. */
     public static ChallengeAnswers of(View view) {
         return view.get(ROW)
                 .map(row -> Json.read(row.value(), ChallengeAnswers.class))

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which authorities the cluster believes, in the row {@code a/authorities}. There is none until the
+ * The CAs that the cluster trusts, in the row {@code a/authorities}. There is none until the
  * authority is changed for the first time: until then it is the one that the cluster was founded
  * with.
  *
@@ -31,16 +31,16 @@ public record ClusterTrust(
     /** The key of the row. */
     public static final String ROW = "a/authorities";
 
-    /** So many changes of the authority a node may miss. */
+    /** How many CA rotations an offline node may miss. */
     private static final int MOST_FORMER = 4;
 
     /**
-     * One authority.
+     * One CA.
      *
      * @param certificate base64 of DER
-     * @param key its private key in PEM; absent for the one that the cluster was founded with,
-     *     whose key each master has in a file
-     * @param vouchers by which those before it vouch for it, the newest first; base64 of DER
+     * @param key its private key in PEM; absent for the bootstrap CA, whose key is in a file on
+     *     each master
+     * @param vouchers cross-certificates from earlier CAs, newest first; base64 of DER
      */
     public record Anchor(String certificate, Optional<Sealed> key, List<String> vouchers) {
 
@@ -49,12 +49,12 @@ public record ClusterTrust(
             vouchers = List.copyOf(vouchers);
         }
 
-        /** The one that the cluster was founded with. */
+        /** Returns the anchor of the bootstrap CA. */
         public static Anchor founding(X509Certificate certificate) {
             return new Anchor(text(certificate), Optional.empty(), List.of());
         }
 
-        /** One that is to take the place of this one, which vouches for it. */
+        /** Returns a successor that this CA has cross-signed. */
         public Anchor next(X509Certificate its, Sealed itsKey, X509Certificate voucher) {
             return new Anchor(
                     text(its),
@@ -64,12 +64,12 @@ public record ClusterTrust(
                             .toList());
         }
 
-        /** Its certificate, read. */
+        /** Parses the CA certificate. */
         public X509Certificate read() {
             return ClusterTrust.read(certificate);
         }
 
-        /** Those that vouch for it, read. */
+        /** Parses the cross-certificates. */
         public List<X509Certificate> readVouchers() {
             return vouchers.stream().map(ClusterTrust::read).toList();
         }
@@ -80,37 +80,37 @@ public record ClusterTrust(
         former = List.copyOf(former);
     }
 
-    /** One authority and no other. */
+    /** Returns a state that trusts only this CA. */
     public static ClusterTrust in(Anchor issuing) {
         return new ClusterTrust(issuing, Optional.empty(), Optional.empty(), List.of());
     }
 
-    /** What the cluster has chosen; empty if it never did. */
+    /** Reads the trust state; empty if the CA was never rotated. */
     public static Optional<ClusterTrust> of(View view) {
         return view.get(ROW).map(ClusterTrust::read);
     }
 
-    /** What the row says. */
+    /** Decodes the row. */
     public static ClusterTrust read(Row row) {
         return Json.read(row.value(), ClusterTrust.class);
     }
 
-    /** Whether no change is under way. */
+    /** Returns whether no rotation is in progress. */
     public boolean isSettled() {
         return heir.isEmpty() && leaving.isEmpty();
     }
 
-    /** The same with another one to issue next; empty for none. */
+    /** Returns a copy with this successor CA; empty for none. */
     public ClusterTrust with(Optional<Anchor> next) {
         return new ClusterTrust(issuing, next, leaving, former);
     }
 
-    /** The heir issues; the one before it is believed still. */
+    /** Returns a copy in which the successor issues and the old CA is still trusted. */
     public ClusterTrust succeeded() {
         return new ClusterTrust(heir.orElseThrow(), Optional.empty(), Optional.of(issuing), former);
     }
 
-    /** Nobody is believed but the one that issues. */
+    /** Returns a copy that trusts only the issuing CA. */
     public ClusterTrust settled() {
         List<String> past =
                 Stream.concat(leaving.stream().map(Anchor::certificate), former.stream())
@@ -119,18 +119,18 @@ public record ClusterTrust(
         return new ClusterTrust(issuing, Optional.empty(), Optional.empty(), past);
     }
 
-    /** The authorities that nodes believe, the issuing one first. */
+    /** Returns the trusted CAs, the issuing one first. */
     public Authorities authorities() {
         return new Authorities(believed().map(Anchor::read).toList());
     }
 
-    /** These and those of before. */
+    /** Returns the trusted and the retired CAs. */
     public Authorities everBelieved() {
         return new Authorities(
                 Stream.concat(believed().map(Anchor::read), formerly().stream()).toList());
     }
 
-    /** Those that are believed no longer, the last one first. */
+    /** Returns the retired CAs, newest first. */
     public List<X509Certificate> formerly() {
         return former.stream().map(ClusterTrust::read).toList();
     }

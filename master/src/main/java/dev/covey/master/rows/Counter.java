@@ -7,8 +7,8 @@ import dev.covey.runtime.store.View;
 import java.util.Optional;
 
 /**
- * All bytes ever counted of one user, in the row {@code c/NUMBER}. Resets and top-ups do not touch
- * it: they are an offset in the user's specification.
+ * A user's lifetime traffic, in the row {@code c/NUMBER}. Resets and top-ups do not touch it: they
+ * are an offset in the user's specification.
  *
  * @param weighted bytes times the coefficient of the node that carried them
  */

@@ -7,9 +7,8 @@ import dev.covey.runtime.store.View;
 import java.util.Optional;
 
 /**
- * The key by which ACME services know who orders certificates of domains, in the row {@code
- * a/domain-account}. Load balancers answer for it without being told of each question (RFC 8555,
- * 8.3).
+ * The ACME account key for domain certificates, in the row {@code a/domain-account}. Load balancers
+ * answer for it without being told of each question (RFC 8555, 8.3).
  *
  * @param key in PEM
  * @param thumbprint of its public half (RFC 7638)
@@ -19,7 +18,7 @@ public record DomainAccount(Sealed key, String thumbprint) {
     /** The key of the row. */
     public static final String ROW = "a/domain-account";
 
-    /** The one that there is. */
+    /** Reads the account; empty if none was created. */
     public static Optional<DomainAccount> of(View view) {
         return view.get(ROW).map(row -> Json.read(row.value(), DomainAccount.class));
     }

@@ -52,27 +52,27 @@ public record ElasticState(
     /** When an update was rolled back, and a message that names its image and the cause. */
     public record Refusal(Instant at, String message) {}
 
-    /** What instances are made of, and which version of that it is. */
+    /** An instance template and its version number. */
     public record Version(int number, InstanceSpec member) {}
 
     /**
-     * How an instance was.
+     * An instance's observed health.
      *
-     * @param since when it has been so
+     * @param since when it entered this state
      */
     public record Seen(Presence presence, Instant since) {}
 
-    /** What is known of an instance from the load balancers before it. */
+    /** An instance's health according to its load balancers. */
     public enum Presence {
         /** It has not been started yet. */
         COMING,
-        /** It was started, and does not answer. */
+        /** Started, but unhealthy. */
         SILENT,
-        /** It answers. */
+        /** Healthy. */
         ANSWERING
     }
 
-    /** Copies what it is given. */
+    /** Copies the collections. */
     public ElasticState {
         decisions = List.copyOf(decisions);
         leaving = Map.copyOf(leaving);
@@ -81,7 +81,7 @@ public record ElasticState(
         spread = spread == null ? SpreadState.NONE : spread;
     }
 
-    /** Before the first look. */
+    /** Returns the state before the first reconciliation. */
     public static ElasticState first(int size) {
         return new ElasticState(
                 size,
@@ -103,7 +103,7 @@ public record ElasticState(
         return PREFIX + cluster;
     }
 
-    /** How a cluster was at the last look. */
+    /** Reads a cluster's state from the store. */
     public static Optional<ElasticState> of(View view, String cluster) {
         return view.get(row(cluster)).map(ElasticState::read);
     }
@@ -117,7 +117,7 @@ public record ElasticState(
         return new Change.Put(row(cluster), Json.bytes(this));
     }
 
-    /** The same with another size, if it is another. */
+    /** Returns the state with a scaling decision applied, if it changes the size. */
     public ElasticState sized(Decision decision) {
         if (decision.to() == size) {
             return this;
@@ -155,7 +155,9 @@ public record ElasticState(
                 spread);
     }
 
-    /** When the number last changed in a direction; the start of time if it never did. */
+    /**
+     * Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none.
+     */
     public Instant lastChange(boolean grown) {
         return decisions.reversed().stream()
                 .filter(d -> d.to() > d.from() == grown)

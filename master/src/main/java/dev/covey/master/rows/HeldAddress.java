@@ -7,16 +7,16 @@ import dev.covey.runtime.store.View;
 import java.util.Optional;
 
 /**
- * Who may hold the virtual IP, in the row {@code e/virtual-ip}. It is written before the address is
- * taken, so that the next active master knows whom it must outwait.
+ * Records which master may hold the virtual IP, in the row {@code e/virtual-ip}. Written before the
+ * address is taken, so that the next active master knows whether to wait.
  *
- * @param ip what is held; absent once there is to be none
- * @param node that may hold it
- * @param epoch in which it was last written
+ * @param ip absent once the virtual IP is removed
+ * @param node the node that may hold it
+ * @param epoch the epoch of the last write
  * @param waits whether another node may have held it just before
- * @param attempt how often holding it has failed in this epoch
- * @param held whether the node has said that it does
- * @param problem why it does not; empty if nothing is known to be wrong
+ * @param attempt number of failed attempts in this epoch
+ * @param held whether the node has confirmed holding it
+ * @param problem the last error; empty if none
  */
 public record HeldAddress(
         Optional<VirtualIp> ip,
@@ -30,7 +30,7 @@ public record HeldAddress(
     /** The key of the row. */
     public static final String ROW = "e/virtual-ip";
 
-    /** What the store says. */
+    /** Reads the row from the store. */
     public static Optional<HeldAddress> of(View view) {
         return view.get(ROW).map(HeldAddress::read);
     }
@@ -39,17 +39,17 @@ public record HeldAddress(
         return Json.read(row.value(), HeldAddress.class);
     }
 
-    /** Nobody is to hold it from now on; whom the next one must outwait is remembered. */
+    /** Returns a copy without an address that still records the last holder. */
     public HeldAddress ended() {
         return new HeldAddress(Optional.empty(), node, epoch, waits, attempt, false, "");
     }
 
-    /** The node has it. */
+    /** Returns a copy marked as held. */
     public HeldAddress taken() {
         return new HeldAddress(ip, node, epoch, waits, attempt, true, "");
     }
 
-    /** The node does not have it. */
+    /** Returns a copy that records a failed attempt. */
     public HeldAddress failed(String why) {
         return new HeldAddress(ip, node, epoch, waits, attempt + 1, false, why);
     }

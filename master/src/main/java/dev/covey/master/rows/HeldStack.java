@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stack that Covey may have in a cloud, in the row {@code e/stack/ID} with the id of its elastic
- * cluster. It is written before anything is made there, and stays until nothing is left.
+ * Records that an elastic cluster may own a Heat stack, in the row {@code e/stack/ID}. Written
+ * before anything is created in the cloud, and kept until the stack is deleted.
  *
- * @param cloud id
- * @param name of the stack
- * @param epoch in which it was last written
+ * @param cloud the cloud's id
+ * @param name the stack's name
+ * @param epoch the epoch of the last write
  */
 public record HeldStack(String cloud, String name, String epoch) {
 
@@ -30,7 +30,7 @@ public record HeldStack(String cloud, String name, String epoch) {
         return view.get(row(cluster)).map(HeldStack::read);
     }
 
-    /** All of them. */
+    /** Returns the stacks of all clusters. */
     public static List<HeldStack> all(View view) {
         return view.list(PREFIX).stream().map(HeldStack::read).toList();
     }

@@ -11,10 +11,10 @@ import dev.covey.runtime.store.View;
 import java.util.Optional;
 
 /**
- * A node that is to replace its key, in the row {@code k/ID}; gone once it shows the new one. Until
- * then both keys are the node's.
+ * A node's pending key rotation, in the row {@code k/ID}. Both keys are valid until the node
+ * presents the new one, which deletes the row.
  *
- * @param next SHA-256 of its next public key, hex; empty until it has made one
+ * @param next SHA-256 of the new public key, hex; empty until the node has generated it
  */
 public record KeyChange(String next) {
 
@@ -26,17 +26,17 @@ public record KeyChange(String next) {
         return PREFIX + node;
     }
 
-    /** What a node is to do; empty if its key stays. */
+    /** Returns a node's pending rotation, if any. */
     public static Optional<KeyChange> of(View view, String node) {
         return view.get(row(node)).map(Row::value).map(v -> Json.read(v, KeyChange.class));
     }
 
-    /** Whether a key is a node's: the pinned one, or the one that is to take its place. */
+    /** Returns whether a key is the node's pinned or pending key. */
     public static boolean fits(View view, Resource<NodeSpec, NodeStatus> node, String pin) {
         return Digest.same(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
     }
 
-    /** Whether a key is the one that is to take the place of a node's. */
+    /** Returns whether a key is the node's pending key. */
     public static boolean isNext(View view, String node, String pin) {
         return of(view, node).filter(change -> Digest.same(change.next(), pin)).isPresent();
     }

@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 public record ObservedBalancer(String node, String state, String why, Map<String, Health> members) {
 
-    /** How an instance looks from a load balancer. */
+    /** An instance's health as a load balancer reports it. */
     public enum Health {
-        /** It does not answer. */
+        /** Failing health checks. */
         DOWN,
-        /** It answers. */
+        /** Passing health checks. */
         UP,
-        /** It gets no new connections and has none left. */
+        /** Drained: it has no connections and gets no new ones. */
         IDLE
     }
 

@@ -14,31 +14,31 @@ import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificates that a node has shown to hold, in the row {@code o/certificate/ID}. That of a
- * node which was removed stays until they have expired: they are worth nothing, and it says so.
+ * The certificates that a node last reported, in the row {@code o/certificate/ID}. A removed node's
+ * row stays until they expire, so that they can be listed as revoked.
  *
- * @param name of the node then
- * @param items the node's own first
- * @param believed the authorities that the node believes, by fingerprint, the issuing one first
+ * @param name the node's name at the time
+ * @param items the node's own certificate first
+ * @param believed fingerprints of the CAs that the node trusts, the issuing one first
  */
 public record ObservedCertificates(String name, List<Item> items, List<String> believed) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/certificate/";
 
-    /** Nothing shown yet. */
+    /** Nothing reported yet. */
     public static final ObservedCertificates NONE =
             new ObservedCertificates("", List.of(), List.of());
 
     /** What a certificate is for. */
     public enum Use {
-        /** A node among others. */
+        /** Authenticates a node to other nodes. */
         NODE,
-        /** A master's console and API, to those who know the cluster's authority. */
+        /** Serves the console and API to clients that trust the cluster CA. */
         CONSOLE,
-        /** The same, to everybody; issued by somebody else. */
+        /** Serves the console and API publicly; issued by an external CA. */
         BOUGHT,
-        /** Issuing all but the bought ones. */
+        /** The cluster CA. */
         AUTHORITY;
 
         private static Use of(PeerName name) {
@@ -52,10 +52,10 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
     }
 
     /**
-     * One of them.
+     * A summary of one certificate.
      *
-     * @param subject whose it is, as it says itself
-     * @param issuer who signed it, as it says itself
+     * @param subject as stated in the certificate
+     * @param issuer as stated in the certificate
      * @param fingerprint SHA-256 of the certificate, hex
      * @param keyPin SHA-256 of its public key, hex
      */
@@ -68,7 +68,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
             Instant issuedAt,
             Instant expiresAt) {
 
-        /** What a certificate says. Those of the cluster begin a little before they are issued. */
+        /** Summarizes a certificate, correcting for the cluster CA's backdating. */
         public static Item of(X509Certificate certificate) {
             Use use = PeerName.of(certificate).map(Use::of).orElse(Use.BOUGHT);
             Instant from = certificate.getNotBefore().toInstant();
@@ -94,12 +94,12 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
         return PREFIX + node;
     }
 
-    /** What a node has shown last. */
+    /** Returns a node's last report. */
     public static ObservedCertificates of(View view, String node) {
         return view.get(row(node)).map(ObservedCertificates::read).orElse(NONE);
     }
 
-    /** What a row says. */
+    /** Decodes a row. */
     public static ObservedCertificates read(Row row) {
         return Json.read(row.value(), ObservedCertificates.class);
     }
@@ -109,7 +109,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
         return items.stream().filter(item -> item.use() == Use.NODE).findFirst();
     }
 
-    /** Whether an authority has issued all that authorities of the cluster issue. */
+    /** Returns whether this CA issued the node and console certificates. */
     public boolean isIssuedBy(String authority) {
         return own().isPresent()
                 && items.stream()
@@ -117,12 +117,12 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
                         .allMatch(item -> item.issuer().equals(authority));
     }
 
-    /** How subjects and issuers are written here. */
+    /** Formats a subject or issuer name. */
     public static String name(X500Principal principal) {
         return ObservedNode.cut(principal.getName());
     }
 
-    /** Whether nothing of it is valid any more. */
+    /** Returns whether the node certificate has expired. */
     public boolean isOver(Instant now) {
         return items.stream()
                 .filter(item -> item.use() == Use.NODE)

@@ -28,13 +28,13 @@ public record ObservedNode(
     public static final ObservedNode NONE = new ObservedNode("", List.of(), Optional.empty());
 
     /**
-     * What a node can give to instances.
+     * The resources and features that a node offers to instances.
      *
-     * @param cpuMillis thousandths of a processor
-     * @param containers whether it has what runs them
-     * @param leash whether it can stop singletons without its agent
-     * @param balancer whether it has what leads connections to instances
-     * @param tunnelKey by which others reach networks on it (WireGuard, base64); empty if none can
+     * @param cpuMillis thousandths of a CPU
+     * @param containers whether it has a container engine
+     * @param leash whether it has a singleton watchdog
+     * @param balancer whether it can run load balancers
+     * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
      */
     public record Capacity(
             int cpuMillis,
@@ -47,7 +47,7 @@ public record ObservedNode(
 
         private static final String KEY = "[A-Za-z0-9+/]{43}=";
 
-        /** What is no key counts as none. */
+        /** Discards a malformed tunnel key. */
         public Capacity {
             tunnelKey = tunnelKey != null && tunnelKey.matches(KEY) ? tunnelKey : "";
         }
@@ -56,7 +56,7 @@ public record ObservedNode(
     private static final int MOST_WARNINGS = 16;
     private static final int LONGEST = 300;
 
-    /** Cuts what is too long. */
+    /** Truncates oversized values. */
     public ObservedNode {
         version = cut(version);
         warnings = warnings.stream().limit(MOST_WARNINGS).map(ObservedNode::cut).toList();
@@ -68,7 +68,7 @@ public record ObservedNode(
         this(version, warnings, capacity, List.of());
     }
 
-    /** A line of a stranger, cut to 300 characters without control characters. */
+    /** Truncates untrusted text to 300 characters and blanks control characters. */
     public static String cut(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", " ");
         return clean.length() <= LONGEST ? clean : clean.substring(0, LONGEST - 1) + "…";

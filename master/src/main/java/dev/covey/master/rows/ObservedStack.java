@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the Heat stack of an elastic cluster was at the last look, in the row {@code o/stack/ID} with
- * the cluster's id.
+ * The last observed state of an elastic cluster's Heat stack, in the row {@code o/stack/ID}.
  *
  * @param stack its id in the cloud; empty while there is none
  * @param why one sentence unless all is as it was ordered
@@ -32,15 +31,15 @@ public record ObservedStack(
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/stack/";
 
-    /** Before the first look. */
+    /** The state before the first observation. */
     public static final ObservedStack NONE =
             new ObservedStack("", ObservedStack.State.COMING, "", "", "", "", "", Map.of());
 
-    /** How far a stack is. */
+    /** The provisioning state of a stack. */
     public enum State {
-        /** Something is under way. */
+        /** A change is in progress. */
         COMING,
-        /** All is as it was ordered. */
+        /** The stack matches its template. */
         SETTLED,
         /** The cloud refused something; it is tried again. */
         FAILED
@@ -54,7 +53,7 @@ public record ObservedStack(
      * @param answers whether the load balancer finds it healthy
      */
     public record Server(Server.State state, String why, String address, boolean answers) {
-        /** The life of a server. */
+        /** The lifecycle state of a server. */
         public enum State {
             PREPARING,
             RUNNING,
@@ -67,7 +66,7 @@ public record ObservedStack(
         servers = Map.copyOf(servers);
     }
 
-    /** The same, of which nothing new is known but that something went wrong. */
+    /** Returns a copy marked as failed that keeps the last observation. */
     public ObservedStack failed(String reason) {
         return new ObservedStack(
                 stack,
@@ -85,7 +84,7 @@ public record ObservedStack(
         return PREFIX + cluster;
     }
 
-    /** The last look at a cluster's stack. */
+    /** Returns the last observation of a cluster's stack. */
     public static Optional<ObservedStack> of(View view, String cluster) {
         return view.get(row(cluster)).map(ObservedStack::read);
     }

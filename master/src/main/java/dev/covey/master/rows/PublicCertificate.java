@@ -33,12 +33,12 @@ public record PublicCertificate(
         names = List.copyOf(names);
     }
 
-    /** The one that masters show; empty if there was none yet. */
+    /** Reads the current certificate; empty if none was issued. */
     public static Optional<PublicCertificate> of(View view) {
         return view.get(ROW).map(row -> Json.read(row.value(), PublicCertificate.class));
     }
 
-    /** Whether it is what the settings ask for. */
+    /** Returns whether the certificate matches this ACME server and these names. */
     public boolean isFor(AcmeSettings settings, List<String> wanted) {
         return directory.equals(settings.directory()) && names.equals(wanted);
     }
@@ -48,7 +48,7 @@ public record PublicCertificate(
         return Pem.certificates(chain).getFirst();
     }
 
-    /** When it is to be replaced: in the second half of its life. */
+    /** Returns when to renew it, in the second half of its lifetime. */
     public Instant renewal() {
         return Renewal.at(certificate());
     }

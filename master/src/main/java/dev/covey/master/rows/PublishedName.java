@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a DNS server was told of the cluster's name, in the row {@code e/dns-name}, or of that of an
- * elastic one, in {@code e/dns-name/ID}. It is written before the server is told, and after.
+ * The DNS records last published for the cluster (row {@code e/dns-name}) or an elastic cluster
+ * ({@code e/dns-name/ID}). It is written before the server is told, and after.
  *
  * @param name that was told of, and the server; another one begins again
  * @param addresses that it leads to; none once it is to be forgotten
@@ -25,7 +25,7 @@ public record PublishedName(
         boolean told,
         String problem) {
 
-    /** The key of the cluster's own row, with which the others begin. */
+    /** The key of the cluster's own row, and the prefix of the others. */
     public static final String ROW = "e/dns-name";
 
     /** Copies the list. */
@@ -33,22 +33,22 @@ public record PublishedName(
         addresses = List.copyOf(addresses);
     }
 
-    /** What the store says of the cluster's own name. */
+    /** Reads the row of the cluster's own name. */
     public static Optional<PublishedName> of(View view) {
         return of(view, ROW);
     }
 
-    /** What a row says. */
+    /** Reads the row with this key. */
     public static Optional<PublishedName> of(View view, String row) {
         return view.get(row).map(found -> Json.read(found.value(), PublishedName.class));
     }
 
-    /** The same once the server has taken it. */
+    /** Returns a copy marked as accepted by the DNS server. */
     public PublishedName taken() {
         return new PublishedName(name, server, addresses, epoch, number, true, "");
     }
 
-    /** The same once the server has not. */
+    /** Returns a copy that records a failed update. */
     public PublishedName failed(String why) {
         return new PublishedName(name, server, addresses, epoch, number + 1, false, why);
     }

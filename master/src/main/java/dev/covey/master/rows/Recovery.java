@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A forced recovery, in the row {@code h/recovery/INCARNATION}: one master went on alone with what
- * it had, or with what a backup had.
+ * Records a forced recovery or restore, in which one master continued alone, in the row {@code
+ * h/recovery/INCARNATION}.
  *
- * @param incarnation that it began
- * @param at the wall clock of the survivor then
- * @param by who did it, such as {@code root@three}
- * @param survivor its node id
- * @param name of the survivor then
- * @param lost the masters that were left outside
- * @param had what the survivor's log had
+ * @param incarnation the incarnation it started
+ * @param at the survivor's wall clock time
+ * @param by who ran it, such as {@code root@three}
+ * @param survivor the surviving master's node id
+ * @param name the survivor's name at the time
+ * @param lost the excluded masters
+ * @param had the survivor's log position
  */
 public record Recovery(
         long incarnation,
@@ -39,7 +39,7 @@ public record Recovery(
         lost = List.copyOf(lost);
     }
 
-    /** A master that was left outside. */
+    /** A master that the recovery excluded. */
     public record Lost(String id, String name) {}
 
     /**
@@ -50,7 +50,7 @@ public record Recovery(
      */
     public record Had(long committed, long last) {}
 
-    /** All that there were, the last one last. */
+    /** Returns all recoveries, oldest first. */
     public static List<Recovery> all(View view) {
         return view.list(PREFIX).stream()
                 .map(Row::value)
@@ -59,12 +59,12 @@ public record Recovery(
                 .toList();
     }
 
-    /** The last one that left a master outside. */
+    /** Returns the latest recovery that excluded this master. */
     public static Optional<Recovery> without(View view, String node) {
         return all(view).reversed().stream().filter(r -> r.left(node)).findFirst();
     }
 
-    /** Whether a master was left outside. */
+    /** Returns whether this recovery excluded the master. */
     public boolean left(String node) {
         return lost.stream().anyMatch(one -> one.id().equals(node));
     }
@@ -74,7 +74,7 @@ public record Recovery(
         return new Change.Put(PREFIX + incarnation, Json.bytes(this));
     }
 
-    /** What a node that the cluster does not know any more is told of it. */
+    /** Returns the explanation sent to a node that the cluster no longer knows. */
     public String words(String node) {
         return "A recovery on master '%s' began epoch %d at %s without "
                         .formatted(name, incarnation, at.truncatedTo(ChronoUnit.SECONDS))

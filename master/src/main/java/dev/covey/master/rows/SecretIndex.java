@@ -22,7 +22,7 @@ public enum SecretIndex {
         this.prefix = prefix;
     }
 
-    /** What all its rows begin with. */
+    /** Returns the prefix of this index's rows. */
     public String prefix() {
         return prefix;
     }
@@ -32,12 +32,12 @@ public enum SecretIndex {
         return prefix + hash;
     }
 
-    /** Lets a hash lead to an id. */
+    /** Returns the change that maps a hash to an id. */
     public Change.Put put(String hash, String id) {
         return new Change.Put(row(hash), Json.utf8(id));
     }
 
-    /** The id that a hash leads to. */
+    /** Looks up the id for a hash. */
     public Optional<String> id(View view, String hash) {
         return view.get(row(hash)).map(row -> new String(row.value(), StandardCharsets.UTF_8));
     }

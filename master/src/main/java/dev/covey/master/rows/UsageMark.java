@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far the traffic of one node is counted, in the row {@code u/NODE}. It is written in the
- * transaction that counts, which makes counting happen exactly once.
+ * The last traffic batch counted for a node, in the row {@code u/NODE}. It is written in the same
+ * transaction as the counters, so each batch counts exactly once.
  *
- * @param coreEpoch the run of the core that the last counted batch is of; empty before the first
- * @param seq the last counted batch of it
- * @param bytes all bytes ever counted on the node
- * @param earlier the last counted batch of each core epoch before, newest first
+ * @param coreEpoch the VPN core run that produced the batch; empty before the first
+ * @param seq the batch's sequence number
+ * @param bytes total bytes counted on the node
+ * @param earlier the last counted batch of each earlier core epoch, newest first
  */
 public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earlier) {
     /** The prefix of all marks. */
@@ -56,12 +56,12 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
         return earlier.stream().anyMatch(l -> l.coreEpoch().equals(epoch));
     }
 
-    /** Whether a batch is the next: none was left out before it. */
+    /** Returns whether a batch directly follows this mark, without a gap. */
     public boolean precedes(String epoch, long batch) {
         return batch == (epoch.equals(coreEpoch) ? seq + 1 : 1);
     }
 
-    /** The mark once a batch that it does not cover is counted too. */
+    /** Returns the mark after counting a new batch. */
     public UsageMark with(String epoch, long batch, long more) {
         if (epoch.equals(coreEpoch)) {
             return new UsageMark(epoch, batch, bytes + more, earlier);

@@ -5,23 +5,23 @@ import dev.covey.master.rows.ObservedCertificates.Use;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What a certificate is worth at a time. */
+/** Classifies a certificate by how close it is to expiry. */
 public enum Validity {
-    /** It is good. */
+    /** Valid and not close to expiry. */
     VALID,
     /** It should have been renewed by now. */
     EXPIRES_SOON,
-    /** Its time is over. */
+    /** Past its expiry date. */
     EXPIRED,
-    /** Nobody believes it any more, whatever its dates say. */
+    /** No longer trusted, regardless of its dates. */
     REVOKED;
 
-    /** Certificates renew themselves before so little of their life is left. */
+    /** Certificates normally renew before only this fraction of their lifetime remains. */
     private static final double LAST_SHARE = 0.15;
 
     private static final Duration MONTH = Duration.ofDays(30);
 
-    /** What the dates of a certificate say. */
+    /** Classifies a certificate by its dates. */
     public static Validity of(Item item, Instant now) {
         if (now.isAfter(item.expiresAt())) {
             return EXPIRED;
@@ -29,7 +29,7 @@ public enum Validity {
         return now.isBefore(soon(item)) ? VALID : EXPIRES_SOON;
     }
 
-    /** From when on a certificate expires soon. */
+    /** Returns when a certificate starts to count as expiring soon. */
     public static Instant soon(Item item) {
         Duration life = Duration.between(item.issuedAt(), item.expiresAt());
         Duration share = Duration.ofMillis((long) (life.toMillis() * LAST_SHARE));

@@ -1,7 +1,6 @@
 /**
- * The plain rows beside resources: what was counted and what agents report, written by dispatch
- * alone; the ids behind the hashes of secrets, written by commands; and forced recoveries, written
- * while no master runs.
+ * Store rows that are not resources: traffic counters, agent reports, controller state, trust
+ * state, secret indexes and recovery records.
  */
 @NullMarked
 package dev.covey.master.rows;

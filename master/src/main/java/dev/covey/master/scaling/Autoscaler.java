@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Decides how many instances there are to be. Pure: the same history gives the same answer.
+ * Computes the desired size of an elastic cluster from its load. Pure: the same history gives the
+ * same answer.
  *
  * <p>The two thresholds of a cluster are a band, and the number aims at its middle, so that neither
  * of them is met after a change; at constant load the number never moves twice. What it does when
@@ -16,44 +17,44 @@ import java.util.Locale;
  */
 public record Autoscaler(Scale scale) {
 
-    /** As much history as counts. */
+    /** The stabilization window: how much load history is considered. */
     public static final Duration WINDOW = Duration.ofMinutes(5);
 
     private static final Duration LATELY = Duration.ofSeconds(30);
     private static final int LEAST_POINTS = 2;
 
-    /** All that they can do, or twice what they should. Knative's autoscaler calls it panic. */
+    /** Utilization at which scaling skips averaging, like Knative's panic mode. */
     private static final double RUSHED = 0.95;
 
     private static final Duration BETWEEN_REMOVALS = Duration.ofMinutes(1);
     private static final int AT_LEAST_MORE = 4;
     private static final int REMOVED_AT_ONCE = 5;
 
-    /** So few that one more or less is a great part of all. */
+    /** Up to this size, only the scale-in threshold triggers a scale-in. */
     private static final int FEW = 3;
 
     private static final double CLEARLY = 0.95;
 
     /**
-     * What was decided.
+     * A scaling decision.
      *
-     * @param size how many there are to be
-     * @param why one sentence; says why not if nothing changes
+     * @param size desired number of instances
+     * @param why one sentence, also when nothing changes
      */
     public record Decision(int size, String why) {}
 
-    /** How busy instances are to be: within the band, and never so that both ends are near. */
+    /** Returns the target utilization, between the two thresholds. */
     double aim() {
         double low = Math.max(scale.shrinkBelow(), scale.growAbove() / 2);
         return (scale.growAbove() + low) / 2;
     }
 
     /**
-     * Decides.
+     * Computes the desired size.
      *
-     * @param size how many there are to be up to now
-     * @param history of the last five minutes, oldest first
-     * @param sinceShrunk how long ago the number was last lowered
+     * @param size current desired size
+     * @param history the last five minutes, oldest first
+     * @param sinceShrunk time since the last scale-in
      */
     public Decision decide(int size, List<Load> history, Duration sinceShrunk) {
         int within = scale.within(size);
@@ -74,7 +75,7 @@ public record Autoscaler(Scale scale) {
                 : fewer(size, share, history, sinceShrunk);
     }
 
-    /** Half a minute, or the last ten seconds of a rush: nobody is to wait for a mean then. */
+    /** Returns the last 30 seconds of samples, or only the latest during a spike. */
     private List<Load> lately(List<Load> history) {
         List<Load> lately = history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
         boolean rushed =
@@ -129,7 +130,7 @@ public record Autoscaler(Scale scale) {
                 next, "For five minutes, %d instances would have been enough.".formatted(needed));
     }
 
-    /** Who says nothing counts as busy as it should be: silence makes nothing smaller. */
+    /** Counts instances without metrics at target utilization, so they never trigger a scale-in. */
     private int neededThen(Load load) {
         return needed(load.work() + load.silent() * aim());
     }

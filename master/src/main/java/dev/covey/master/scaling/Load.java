@@ -17,7 +17,7 @@ public record Load(Duration ago, double work, int heard, int silent, int waiting
         this(ago, work, heard, silent, 0);
     }
 
-    /** How busy they were on average, 0-1. */
+    /** Returns the average utilization, from 0 to 1. */
     double share() {
         return heard == 0 ? 0 : work / heard;
     }

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Plays what an autoscaler would do with a load that somebody makes up. Pure.
+ * Runs the autoscaler against a hypothetical load. Pure.
  *
  * @param scale at all times of it
  */
@@ -16,24 +16,24 @@ public record Simulation(Scale scale) {
 
     private static final Duration STEP = Duration.ofSeconds(10);
 
-    /** Until a new instance answers, and then until it counts. */
+    /** Startup plus warm-up time of a new instance. */
     private static final Duration START = Duration.ofSeconds(40);
 
     /**
-     * From a moment on there is so much to do.
+     * The load from a point in time onwards.
      *
-     * @param work in the unit of the measure; of processors, how many instances it keeps busy
+     * @param work in the metric's unit; for CPU, the number of fully busy instances
      */
     public record Demand(Duration from, double work) {}
 
-    /** From a moment on there are so many instances. */
+    /** A simulated change of size. */
     public record Change(Duration at, int size, String why) {}
 
     /**
-     * What would happen.
+     * Runs the simulation.
      *
-     * @param size how many there are at first
-     * @param demands in the order of time
+     * @param size initial number of instances
+     * @param demands in chronological order
      */
     public List<Change> play(int size, List<Demand> demands, Duration length) {
         Autoscaler autoscaler = new Autoscaler(scale);
@@ -69,7 +69,7 @@ public record Simulation(Scale scale) {
                 / scale.full();
     }
 
-    /** The last five minutes, ten seconds on. Of its processors nobody can use more than all. */
+    /** Advances the history by one step, capping CPU load at the available capacity. */
     private List<Load> later(List<Load> history, double work, int ready) {
         List<Load> later = new ArrayList<>();
         for (Load load : history) {

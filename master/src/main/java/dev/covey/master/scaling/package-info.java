@@ -1,4 +1,4 @@
-/** How many instances an elastic cluster needs. Knows nothing of what carries them. */
+/** The autoscaling algorithm for elastic clusters, independent of where their instances run. */
 @NullMarked
 package dev.covey.master.scaling;
 

@@ -4,16 +4,13 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A worker, and what instances have taken of it so far. For one thread. */
+/** A worker and its allocated resources during scheduling. For one thread. */
 public final class Host {
 
-    /**
-     * Instances seldom want their processors at the same time: clouds promise each several times
-     * over. Memory and disk are promised once.
-     */
+    /** CPU overcommit factor. Memory and disk are not overcommitted. */
     private static final int CPU_PROMISES = 4;
 
-    /** What is left to the system and to Covey. */
+    /** Reserved for the operating system and Covey. */
     private static final long OWN_MEMORY_BYTES = 256L << 20;
 
     private static final long OWN_DISK_BYTES = 1L << 30;
@@ -30,18 +27,18 @@ public final class Host {
     private long diskBytes;
 
     /**
-     * How much there is, by what the worker says.
+     * The capacity that a worker reports.
      *
-     * @param leash whether it can stop singletons without its agent
-     * @param tunnels whether others can reach networks on it
+     * @param leash whether it has a singleton watchdog
+     * @param tunnels whether it supports private network tunnels
      */
     public record Room(
             int cpuMillis, long memoryBytes, long diskBytes, boolean leash, boolean tunnels) {}
 
     /**
-     * A worker without instances.
+     * Creates a worker with nothing allocated.
      *
-     * @param closed why it takes none, as {@code is drained}; empty if it does
+     * @param closed why it is unschedulable, such as {@code not ready}; empty if it is schedulable
      */
     public Host(String id, String zone, Optional<String> closed, Room all) {
         this.id = id;
@@ -55,7 +52,7 @@ public final class Host {
         return id;
     }
 
-    /** An instance has a place here, whether there is room for it or not. */
+    /** Allocates an instance's requirements without checking that they fit. */
     public void take(Need need) {
         cpuMillis += need.cpuMillis();
         memoryBytes += need.memoryBytes();
@@ -69,17 +66,17 @@ public final class Host {
         }
     }
 
-    /** Something else listens there. */
+    /** Marks a port as in use. */
     public void occupy(int port) {
         ports.add(port);
     }
 
-    /** Whether others that it is to share a worker with are here, and it can follow them. */
+    /** Returns whether this worker is schedulable and runs the instance's affinity group. */
     boolean draws(Need need) {
         return closed.isEmpty() && together.contains(need.wish().together());
     }
 
-    /** What keeps an instance away; null if nothing does. */
+    /** Returns why the instance cannot run here; null if it can. */
     @org.jspecify.annotations.Nullable
     Obstacle obstacle(Need need) {
         if (!need.wish().node().isEmpty() && !need.wish().node().equals(id)) {
@@ -122,17 +119,20 @@ public final class Host {
                 : null;
     }
 
-    /** Why it takes no instances at all. */
+    /** Returns why this worker is unschedulable; empty if it is not. */
     String closed() {
         return closed.orElse("");
     }
 
-    /** Memory that is still to be had. */
+    /** Returns the unallocated memory. */
     long freeMemoryBytes() {
         return Math.max(0, all.memoryBytes() - OWN_MEMORY_BYTES - memoryBytes);
     }
 
-    /** The share of what it is shortest of, 0-1 and above. */
+    /**
+     * Returns the scheduling score: the highest allocated fraction of CPU, memory or disk. May
+     * exceed 1.
+     */
     double load() {
         double memory = share(memoryBytes, all.memoryBytes());
         double cpu = share(cpuMillis, (long) all.cpuMillis() * CPU_PROMISES);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What an instance needs of a worker.
+ * The resources and constraints that a worker must satisfy for an instance.
  *
  * @param ports of the worker
  * @param leash whether it must never run twice, so that the worker must be able to stop it
@@ -32,12 +32,12 @@ public record Need(
         failedOn = Set.copyOf(failedOn);
     }
 
-    /** The same, of one that did not run on some workers. */
+    /** Returns a copy that excludes the workers on which the instance failed. */
     public Need failedOn(Set<String> workers) {
         return new Need(cpuMillis, memoryBytes, diskBytes, ports, leash, network, wish, workers);
     }
 
-    /** That of any instance with a flavor. */
+    /** Returns the requirements of a flavor, without placement constraints. */
     public static Need of(FlavorSpec flavor) {
         return new Need(
                 flavor.cpuMillis(),
@@ -50,7 +50,7 @@ public record Need(
                 Set.of());
     }
 
-    /** That of an instance. */
+    /** Returns the requirements of an instance. */
     public static Need of(ContainerSpec instance, FlavorSpec flavor) {
         return new Need(
                 flavor.cpuMillis(),

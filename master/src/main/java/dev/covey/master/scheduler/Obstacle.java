@@ -1,6 +1,6 @@
 package dev.covey.master.scheduler;
 
-/** What keeps an instance away from a worker, in the order in which people think of it. */
+/** The reasons why an instance cannot run on a worker, in the order they are reported. */
 enum Obstacle {
     ANOTHER_NODE,
     ANOTHER_ZONE,

@@ -11,21 +11,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Gives instances to workers one after another; what one takes the next cannot have. */
+/** Filters and scores workers for one instance after another, reserving resources as it goes. */
 public final class Scheduler {
 
     private static final long MEBIBYTE = 1L << 20;
 
     private final List<Host> hosts;
 
-    /** Chooses among these; of equal ones the first in the order of ids. */
+    /** Creates a scheduler for these workers. Ties go to the lowest id. */
     public Scheduler(Collection<Host> hosts) {
         this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
     }
 
     /**
-     * The worker that it prefers, or the one with the most to spare, from which the need is taken;
-     * empty if none can.
+     * Allocates an instance on its preferred worker, or else the least loaded; empty if none fits.
      */
     public Optional<Host> place(Need need) {
         Optional<Host> chosen = choose(need, _ -> 0);
@@ -69,12 +68,12 @@ public final class Scheduler {
                         .findFirst();
     }
 
-    /** Whether the worker that it prefers could take it now. */
+    /** Returns whether the instance fits on its preferred worker. */
     public boolean hasPreferred(Need need) {
         return preferred(need, home(need)).isPresent();
     }
 
-    /** Where those run that it is to share a worker with. */
+    /** Returns the worker that already runs the instance's affinity group. */
     private Optional<Host> home(Need need) {
         return need.wish().together().isEmpty()
                 ? Optional.empty()
@@ -89,7 +88,7 @@ public final class Scheduler {
                 : own;
     }
 
-    /** How many of the same would find a place now, at most this many; it takes them all. */
+    /** Allocates as many identical instances as fit, up to a limit, and returns the count. */
     public int room(Need need, int most) {
         int placed = 0;
         while (placed < most && place(need).isPresent()) {
@@ -98,7 +97,7 @@ public final class Scheduler {
         return placed;
     }
 
-    /** Why no worker can take it, in one sentence. */
+    /** Explains in one sentence why an instance cannot be scheduled. */
     public String why(Need need) {
         Optional<Host> home = home(need);
         Map<Obstacle, List<Host>> all = new EnumMap<>(Obstacle.class);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The workers with what is placed on them, as the store says. */
+/** Reads the workers and their allocations from the store for the scheduler. */
 public final class Workers {
 
     private static final Host.Room NONE = new Host.Room(0, 0, 0, false, false);
@@ -23,9 +23,9 @@ public final class Workers {
     private final Map<String, Host> hosts = new LinkedHashMap<>();
 
     /**
-     * Reads them all.
+     * Reads all workers from the store.
      *
-     * @param silent whether a node is not heard from, whatever the store says of it
+     * @param silent whether a node is unreachable, regardless of its stored state
      */
     public Workers(Resources resources, Predicate<String> silent) {
         this.resources = resources;
@@ -42,7 +42,7 @@ public final class Workers {
         resources.list(Type.CONTAINER).forEach(this::take);
     }
 
-    /** A scheduler that begins with what is placed. */
+    /** Returns a scheduler that starts from the current allocations. */
     public Scheduler scheduler() {
         return new Scheduler(hosts.values());
     }
@@ -53,7 +53,7 @@ public final class Workers {
         return host != null && host.closed().isEmpty();
     }
 
-    /** What an instance needs. */
+    /** Returns an instance's resource requirements. */
     public Need need(ContainerSpec instance) {
         return Need.of(instance, resources.need(Type.FLAVOR, instance.flavor()).spec());
     }

@@ -1,6 +1,6 @@
 /**
- * Chooses the worker that an instance runs on: filter, score, explain. The scheduler knows nothing
- * but what it is given, and the same situation gives the same choice.
+ * Chooses the worker for each instance by filtering and scoring nodes, and explains why none fits.
+ * The choice is deterministic.
  */
 @NullMarked
 package dev.covey.master.scheduler;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What is answered; for HEAD the body is left out.
+ * The HTTP response to a subscription request; for HEAD it has no body.
  *
  * @param status of HTTP
  * @param headers in the order they are sent
@@ -32,7 +32,7 @@ public record Answer(int status, Map<String, String> headers, byte[] body) {
         return refusal(404, "Not found.");
     }
 
-    /** A refusal of one line. */
+    /** Returns a one-line plain-text error response. */
     public static Answer refusal(int status, String line) {
         return new Answer(
                 status,

@@ -12,8 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The headers of subscriptions. Applications know them by custom: {@code subscription-userinfo}
- * always with all four keys, because some show nothing if one is missing.
+ * Builds subscription responses with the conventional headers that VPN apps read. {@code
+ * subscription-userinfo} always has all four keys, because some apps show nothing if one is
+ * missing.
  */
 final class Answers {
 
@@ -21,7 +22,7 @@ final class Answers {
 
     private Answers() {}
 
-    /** A subscription for an application. */
+    /** Returns the response for a VPN app. */
     static Answer file(Profile profile, Format format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", format.mediaType());
@@ -41,7 +42,7 @@ final class Answers {
         return new Answer(200, headers, format.write(profile.entries()));
     }
 
-    /** The page. */
+    /** Returns the response for a browser. */
     static Answer page(Profile profile, String html) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", "text/html; charset=utf-8");
@@ -51,7 +52,7 @@ final class Answers {
         return new Answer(200, headers, html.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The address is the secret: nobody may keep it, index it or pass it on. */
+    /** The URL is a secret, so forbid caching, indexing and referrers. */
     private static void addPrivacy(Map<String, String> headers) {
         headers.put("Cache-Control", "no-store");
         headers.put("Vary", "Accept, User-Agent");
@@ -69,7 +70,7 @@ final class Answers {
                         account.expiresAt().map(Instant::getEpochSecond).orElse(0L));
     }
 
-    /** RFC 6266: a name in ASCII for all, and the name itself for those who can read it. */
+    /** RFC 6266: an ASCII fallback file name plus the UTF-8 name. */
     private static String attachment(String file) {
         return "attachment; filename=\"%s\"; filename*=UTF-8''%s"
                 .formatted(file.replaceAll("[^A-Za-z0-9._@-]", "_"), ShareLinks.encoded(file));

@@ -11,15 +11,14 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.View;
 import java.util.Optional;
 
-/** Finds the user of a token by its hash. */
+/** Finds the VPN user that a subscription token belongs to. */
 final class Directory {
 
     private Directory() {}
 
     /**
-     * The user whose token this is. What is looked up is a hash, so how long it takes tells nothing
-     * about other tokens; and the user must have the same hash, so a row that was left behind opens
-     * nothing.
+     * Returns the token's user. The lookup uses a hash, so its timing reveals nothing about other
+     * tokens. The user's own hash must match too, so a stale index row grants no access.
      */
     static Optional<Resource<UserSpec, UserStatus>> find(View view, String token) {
         if (!Tokens.isSubscription(token)) {

@@ -6,7 +6,7 @@ import dev.covey.master.subscription.profile.Entry.Notice;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What users read in place of servers. */
+/** Builds the messages that apps show instead of servers, such as "expired". */
 final class Notices {
 
     /** The user may use the service, but no server works. */

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers for subscriptions. Safe from any thread; never waits for anything. */
+/** Serves users' subscriptions. Safe from any thread; never waits for anything. */
 public final class Subscriptions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
@@ -41,9 +41,9 @@ public final class Subscriptions {
     private final Boards boards;
 
     /**
-     * Answers from these.
+     * Creates the service.
      *
-     * @param views what this master has applied so far
+     * @param views supplies this master's latest store view
      * @param time cluster time
      */
     public Subscriptions(Supplier<View> views, Opener opener, InstantSource time, Boards boards) {
@@ -159,7 +159,7 @@ public final class Subscriptions {
 
     private record Line(String route, Entry.Server server) {}
 
-    /** One line for each route that the user may use and that leads somewhere. */
+    /** Returns one entry for each allowed route that has a live inbound. */
     private List<Line> lines(Board board, Resource<UserSpec, UserStatus> user) {
         UserSpec spec = user.spec();
         String credential = opener.open(user.key().specRow(), spec.credential());

@@ -3,10 +3,10 @@ package dev.covey.master.subscription;
 import java.util.List;
 
 /**
- * The links of one user; all of them are secrets.
+ * A VPN user's subscription URL and share links, all of which are secret.
  *
- * @param subscriptionUrl for applications that fetch
- * @param links one for each route that leads somewhere now
+ * @param subscriptionUrl the URL that VPN apps poll
+ * @param links one for each route that has a live inbound
  */
 public record UserLinks(String subscriptionUrl, List<Link> links) {
 
@@ -16,21 +16,21 @@ public record UserLinks(String subscriptionUrl, List<Link> links) {
     }
 
     /**
-     * A link that an application takes without fetching anything.
+     * A share link that a VPN app imports directly.
      *
-     * @param route its name
-     * @param name the name of the inbound, which the user sees
+     * @param route the route's name
+     * @param name the inbound's name, which the user sees
      */
     public record Link(String route, String name, String link) {
 
-        /** Route and name. */
+        /** Omits the secret link. */
         @Override
         public String toString() {
             return "Link[" + route + ", " + name + "]";
         }
     }
 
-    /** How many there are. */
+    /** Shows only the number of links. */
     @Override
     public String toString() {
         return "UserLinks[" + links.size() + "]";

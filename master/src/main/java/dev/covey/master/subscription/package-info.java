@@ -1,7 +1,6 @@
 /**
- * Subscriptions: one secret address per user, from which client applications fetch the servers that
- * the user may use now, in the form that the application understands, and browsers a page. Read
- * only; every master answers from its own copy of the store, also without a majority.
+ * Serves each user's secret subscription URL: the allowed servers for VPN apps, and a page for
+ * browsers. Read-only; every master serves it from its local store, even without quorum.
  */
 @NullMarked
 package dev.covey.master.subscription;

@@ -1,6 +1,6 @@
 package dev.covey.master.swap;
 
-/** What a swap or a stand-in goes through, in order. */
+/** The stages of a master swap or stand-in, in order. */
 enum Stage {
     JOIN("The new master gets its copy of the database"),
     VOTE("It gets a vote"),
@@ -15,7 +15,7 @@ enum Stage {
         this.title = title;
     }
 
-    /** What people read. */
+    /** Returns the title shown to users. */
     String title() {
         return title;
     }

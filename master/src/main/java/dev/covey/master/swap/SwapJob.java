@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a master swap out, or has a worker stand in for a lost master: the same without handing
- * the lead over. Each stage first looks whether it is done already, so the next active master may
- * begin from the start; what was not handed over yet is undone when it cannot go on.
+ * Replaces a master with a worker: a planned swap, or a stand-in for a lost master, which skips the
+ * leadership transfer. Stages are idempotent, so the next active master can restart the job. A
+ * failure before the transfer is rolled back.
  */
 public final class SwapJob implements Job {
 
@@ -51,9 +51,9 @@ public final class SwapJob implements Job {
     private final List<Stage> stages;
 
     /**
-     * What the job works with.
+     * The job's dependencies.
      *
-     * @param pause lets that much time pass
+     * @param pause sleeps for the given duration
      */
     public record Ports(
             Commands commands,
@@ -68,7 +68,7 @@ public final class SwapJob implements Job {
         this.stages = List.of(stages);
     }
 
-    /** Moves the management from the active master to a worker. */
+    /** Creates the job that replaces the active master with a worker. */
     public static SwapJob swap(Ports ports) {
         return new SwapJob(
                 ports,
@@ -80,7 +80,7 @@ public final class SwapJob implements Job {
                 Stage.RETIRE);
     }
 
-    /** Gives the place of a master that is lost to a worker. */
+    /** Creates the job that replaces a lost master with a worker. */
     public static SwapJob standIn(Ports ports) {
         return new SwapJob(
                 ports, OperationSpec.MASTER_STAND_IN, Stage.JOIN, Stage.VOTE, Stage.REPLACE);
@@ -153,7 +153,7 @@ public final class SwapJob implements Job {
                 () -> votes(to));
     }
 
-    /** This master's reign ends with it, and the next one goes on from here. */
+    /** Transfers leadership. This ends the leader term, and the new leader resumes the job. */
     private void lead(JobContext context, String to) throws InterruptedException {
         begin(context, Stage.LEAD);
         if (!leads(to)) {
@@ -162,7 +162,7 @@ public final class SwapJob implements Job {
         }
     }
 
-    /** Who is not heard from in time is on its own: it knows the masters and goes on. */
+    /** Waits briefly for nodes to reconnect. Late ones find the new master on their own. */
     private void follow(JobContext context) throws InterruptedException {
         begin(context, Stage.FOLLOW);
         long since = ports.clock().nanos();
@@ -197,7 +197,7 @@ public final class SwapJob implements Job {
                 () -> ports.quorum().view().member(from).isEmpty());
     }
 
-    /** Only while this master leads: else the next one goes on, and has nothing to undo. */
+    /** Rolls back only while this master leads; otherwise the next leader resumes the job. */
     private void undo(JobContext context, String to) throws InterruptedException {
         try {
             context.scope().confirmNow();

@@ -1,6 +1,6 @@
 /**
- * Moves the management from one machine to another: a worker becomes a master, votes, takes the
- * lead, and the old master goes on as a worker. Whichever active master comes next goes on with it.
+ * Replaces a master with a worker, which joins the Raft group, gets a vote and takes leadership.
+ * The old master becomes a worker. A swap resumes after a failover.
  */
 @NullMarked
 package dev.covey.master.swap;

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** The last ten minutes of one node, one point every five seconds. For one thread. */
+/** Ten minutes of one node's metrics, at five-second intervals. For one thread. */
 final class History {
     static final int MOST = 120;
     static final Duration APART = Duration.ofSeconds(5);

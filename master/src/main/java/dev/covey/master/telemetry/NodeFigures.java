@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One node at one moment.
+ * One sample of a node's metrics.
  *
  * @param cpu share of all cores, 0-1
  * @param online users seen within the last minute
@@ -33,18 +33,18 @@ public record NodeFigures(
     /** Copies the lists. */
     public NodeFigures {
         inbounds = List.copyOf(inbounds);
-        // A master of the version before says nothing of them.
+        // Masters running the previous version omit these fields.
         links = links == null ? List.of() : List.copyOf(links);
         instances = instances == null ? List.of() : List.copyOf(instances);
         members = members == null ? List.of() : List.copyOf(members);
     }
 
-    /** An instance behind a load balancer of this node, if it says something of it. */
+    /** Returns this node's load balancer metrics for an instance, if reported. */
     public Optional<MemberFigures> member(String instance) {
         return members.stream().filter(m -> m.instance().equals(instance)).findFirst();
     }
 
-    /** One of its instances, if it says something of it. */
+    /** Returns the metrics of an instance on this node, if reported. */
     public Optional<InstanceFigures> instance(String id) {
         return instances.stream().filter(i -> i.id().equals(id)).findFirst();
     }
@@ -73,10 +73,10 @@ public record NodeFigures(
     public record ContentionFigures(double cpuDemand, double cpuStalled, int queuedRequests) {}
 
     /**
-     * What load balancers of the node lead to an instance.
+     * The traffic that this node's load balancers forward to an instance.
      *
-     * @param requestsPerSecond without HTTP, new connections
-     * @param connections that are open
+     * @param requestsPerSecond for TCP, new connections per second
+     * @param connections open connections
      */
     public record MemberFigures(String instance, double requestsPerSecond, int connections) {}
 
@@ -88,12 +88,12 @@ public record NodeFigures(
     public record InboundFigures(String id, int online, long bytesPerSecond) {}
 
     /**
-     * A link of a master that has several, as this node sees it.
+     * The health of one link to a multi-link master, as this node sees it.
      *
      * @param master its node id
-     * @param carries whether connections to the master go over it now
-     * @param roundTripMicros 0 if it never answered
-     * @param late share of beats that were answered late or never, 0-1
+     * @param carries whether the link is in use
+     * @param roundTripMicros 0 if it never responded
+     * @param late fraction of probes that were late or lost, 0-1
      */
     public record LinkFigures(
             String master,
@@ -103,7 +103,7 @@ public record NodeFigures(
             long roundTripMicros,
             double late) {}
 
-    /** What a heartbeat tells. */
+    /** The metrics and online users in one heartbeat. */
     public record Beat(NodeFigures figures, Set<Long> users) {
         /** Copies the set. */
         public Beat {

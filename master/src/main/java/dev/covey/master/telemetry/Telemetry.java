@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The live figures of all nodes. Safe for use by many threads. */
+/** Holds the live metrics of all nodes in memory. Safe for use by many threads. */
 public final class Telemetry {
     private record Known(Beat beat, History history) {}
 
@@ -19,7 +19,7 @@ public final class Telemetry {
     private final Map<String, InboundFigures> inbounds = new HashMap<>();
     private @Nullable Set<Long> online;
 
-    /** Takes note of a heartbeat. */
+    /** Records a heartbeat. */
     public synchronized void heard(Beat beat) {
         NodeFigures figures = beat.figures();
         Known before = nodes.get(figures.node());
@@ -31,13 +31,13 @@ public final class Telemetry {
         online = null;
     }
 
-    /** Forgets the present figures of a node that is lost or removed. */
+    /** Drops the metrics of a lost or removed node. */
     public synchronized void gone(String node) {
         forgetInbounds(nodes.remove(node));
         online = null;
     }
 
-    /** Forgets everything: this master is no longer the active one. */
+    /** Drops all metrics after a leadership change. */
     public synchronized void clear() {
         nodes.clear();
         inbounds.clear();
@@ -50,12 +50,12 @@ public final class Telemetry {
         }
     }
 
-    /** The latest figures of a node that is heard from. */
+    /** Returns the latest metrics of a connected node. */
     public synchronized Optional<NodeFigures> latest(String node) {
         return Optional.ofNullable(nodes.get(node)).map(k -> k.beat().figures());
     }
 
-    /** The latest figures of all nodes that are heard from, by node id. */
+    /** Returns the latest metrics of all connected nodes, ordered by id. */
     public synchronized List<NodeFigures> latest() {
         return nodes.values().stream().map(k -> k.beat().figures()).toList();
     }
@@ -77,7 +77,7 @@ public final class Telemetry {
         return online;
     }
 
-    /** The latest figures of an inbound, for balancing and for show. */
+    /** Returns the latest metrics of an inbound. */
     public synchronized Optional<InboundFigures> inbound(String id) {
         return Optional.ofNullable(inbounds.get(id));
     }

@@ -9,14 +9,14 @@ import java.time.Instant;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is told of one event.
+ * The webhook payload for one event.
  *
  * @param id stays the same when it is sent again, so that a receiver can tell
  * @param at cluster time
  */
 public record Message(String id, Instant at, EventSpec event) {
 
-    /** What is told of an event of the cluster. */
+    /** Creates the message for an event. */
     public static Message of(Resource<EventSpec, NoStatus> event) {
         return new Message(event.id(), event.meta().createdAt(), event.spec());
     }

@@ -24,12 +24,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Sends messages to whom the settings of their cluster name. Safe for use by many threads. */
+/** Sends signed messages to the cluster's webhook. Safe for use by many threads. */
 public record Messenger(Opener opener, InstantSource time) {
 
     private static final Duration LONGEST = Duration.ofSeconds(15);
 
-    /** Carries out {@link WebhookEffect}s. The next active master may send a message again. */
+    /**
+     * Returns the executor for {@link WebhookEffect}s. A message may be sent again after a
+     * failover.
+     */
     public Effector effector(Executor threads, Store store) {
         return Effector.blocking(
                 threads,
@@ -44,8 +47,8 @@ public record Messenger(Opener opener, InstantSource time) {
     /**
      * Sends a message and waits.
      *
-     * @return what was answered
-     * @throws ProblemException if it was refused, or nobody answered
+     * @return the HTTP status as text
+     * @throws ProblemException if the receiver rejects it or does not respond
      */
     public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, Message message)
             throws InterruptedException {
@@ -68,7 +71,7 @@ public record Messenger(Opener opener, InstantSource time) {
         return "HTTP status " + status;
     }
 
-    /** Never follows a redirect: the signature is for who was named. */
+    /** Never follows redirects: a signed message goes only to the configured URL. */
     private static int status(String host, HttpRequest request) throws InterruptedException {
         HttpClient client =
                 HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();

@@ -12,8 +12,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Where messages go, and what they are signed with. The form of the secret is that of Standard
- * Webhooks: {@code whsec_} and 24-64 bytes in base64.
+ * A webhook's URL and signing secret. The form of the secret is that of Standard Webhooks: {@code
+ * whsec_} and 24-64 bytes in base64.
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Target(URI url, byte[] key) {
@@ -24,21 +24,22 @@ public record Target(URI url, byte[] key) {
             Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
 
     /**
-     * Reads what somebody gave.
+     * Parses a URL and a signing secret.
      *
-     * @throws dev.covey.model.ProblemException that never repeats what was given: both are secret
+     * @throws dev.covey.model.ProblemException if either is invalid; the message omits both, as
+     *     they are secret
      */
     public static Target of(String url, String secret) {
         return new Target(url(url), key(secret));
     }
 
-    /** Reads what {@link #sealable} gave. */
+    /** Parses the output of {@link #sealable}. */
     static Target opened(String text) {
         String[] parts = text.split(" ", 2);
         return of(parts[0], parts[1]);
     }
 
-    /** Both as one text. */
+    /** Returns the URL and secret as one string for sealing. */
     public String sealable() {
         return url + " " + PREFIX + Base64.getEncoder().encodeToString(key);
     }
@@ -76,7 +77,7 @@ public record Target(URI url, byte[] key) {
             try {
                 key = Base64.getDecoder().decode(secret.substring(PREFIX.length()));
             } catch (IllegalArgumentException e) {
-                // has no length that fits
+                // rejected by the length check below
             }
         }
         Check.that(
@@ -87,12 +88,12 @@ public record Target(URI url, byte[] key) {
         return key;
     }
 
-    /** The name or address of who is told. */
+    /** Returns the receiver's host name or address. */
     public String host() {
         return url.getHost().replaceAll("[\\[\\]]", "");
     }
 
-    /** The signature of a message, as its header has it. */
+    /** Returns the value of the signature header. */
     String sign(String id, long seconds, byte[] body) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -104,7 +105,7 @@ public record Target(URI url, byte[] key) {
         }
     }
 
-    /** Never the secret, nor the address. */
+    /** Shows only the host, since the URL and key are secret. */
     @Override
     public String toString() {
         return "Target[" + host() + "]";

@@ -3,7 +3,7 @@ package dev.covey.master.webhook;
 import dev.covey.runtime.control.Effect;
 
 /**
- * A message on its way.
+ * Delivers one webhook message.
  *
  * @param row the key of the row that stands for it
  */

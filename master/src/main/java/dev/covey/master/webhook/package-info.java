@@ -1,6 +1,6 @@
 /**
- * Events that leave by HTTP, signed as <a href="https://www.standardwebhooks.com">Standard
- * Webhooks</a> has it, so that receivers need no code of Covey's to check where they come from.
+ * Sends events over HTTP, signed according to <a href="https://www.standardwebhooks.com">Standard
+ * Webhooks</a> so that receivers can verify them with standard libraries.
  */
 @NullMarked
 package dev.covey.master.webhook;

@@ -149,7 +149,9 @@ final class InstancesTest {
         assertThat(root.post(INSTANCES, instance(",\"node\":\"nobody\"")).status()).isEqualTo(404);
         assertThat(root.post(FLAVORS, "{\"name\":\"none\"}").text()).contains("memoryBytes");
         assertThat(
-                        root.post(IMAGES, "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1,\"layout\":\"root\"}")
+                        root.post(
+                                        IMAGES,
+                                        "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1,\"layout\":\"root\"}")
                                 .text())
                 .contains("digest");
         assertThat(root.get(INSTANCES).json().path("items")).isEmpty();

@@ -7,7 +7,10 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
-/** Writes enumeration constants in camel case: states start with a capital, all else does not. */
+/**
+ * Tells Jackson how to name enum constants: upper camel case for states, lower camel case
+ * otherwise.
+ */
 final class EnumWords extends JacksonAnnotationIntrospector {
 
     @Serial private static final long serialVersionUID = 1;

@@ -61,17 +61,17 @@ public final class Json {
 
     private Json() {}
 
-    /** Any value as UTF-8 JSON. */
+    /** Serializes a value to UTF-8 JSON. */
     public static byte[] bytes(Object value) {
         return Mappers.LENIENT.writeValueAsBytes(value);
     }
 
-    /** Any value as JSON text. */
+    /** Serializes a value to a JSON string. */
     public static String text(Object value) {
         return Mappers.LENIENT.writeValueAsString(value);
     }
 
-    /** Any value as a tree. */
+    /** Converts a value to a JSON tree. */
     public static ObjectNode tree(Object value) {
         return Mappers.LENIENT.valueToTree(value);
     }
@@ -81,12 +81,12 @@ public final class Json {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Reads what Covey wrote itself; unknown fields are passed over. */
+    /** Parses JSON written by Covey, ignoring unknown fields. */
     public static <T> T read(byte[] json, Class<T> type) {
         return unwrap(() -> Mappers.LENIENT.readValue(json, type));
     }
 
-    /** Makes a record of a tree that Covey wrote itself. */
+    /** Converts a tree written by Covey to a record. */
     public static <T> T read(JsonNode tree, Class<T> type) {
         return unwrap(() -> Mappers.LENIENT.treeToValue(tree, type));
     }
@@ -96,17 +96,19 @@ public final class Json {
         return unwrap(() -> TreeParser.parse(FACTORY, json));
     }
 
-    /** Reads what a stranger sent: unknown, missing, doubled and trailing parts are refused. */
+    /**
+     * Parses untrusted JSON, rejecting unknown, missing or duplicate fields and trailing content.
+     */
     public static <T> T readStrict(byte[] json, Class<T> type) {
         return unwrap(() -> Mappers.STRICT.readValue(json, type));
     }
 
-    /** Makes a record of a stranger's tree: unknown and missing fields are refused. */
+    /** Converts an untrusted tree to a record, rejecting unknown and missing fields. */
     public static <T> T readStrict(JsonNode tree, Class<T> type) {
         return unwrap(() -> Mappers.STRICT.treeToValue(tree, type));
     }
 
-    /** Reads a stranger's object. */
+    /** Parses an untrusted JSON object. */
     public static ObjectNode readObject(byte[] json) {
         JsonNode tree = readTree(json);
         if (tree instanceof ObjectNode object) {
@@ -132,7 +134,7 @@ public final class Json {
         }
     }
 
-    /** Says where it went wrong without quoting the content, which may hold a secret. */
+    /** Describes the error's location without quoting the content, which may contain a secret. */
     private static String where(JacksonException e) {
         String path = e.getPathReference().replaceAll("\\S+\\[\"", "").replace("\"]", "");
         String field = path.replaceAll("->", ".").strip();

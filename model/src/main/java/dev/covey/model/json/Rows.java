@@ -10,7 +10,9 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How resources lie in the store: one row for meta and specification, one for the status. */
+/**
+ * Encodes and decodes resources as store rows: one row for metadata and spec, one for the status.
+ */
 public final class Rows {
 
     /** The content of a specification row. */
@@ -18,9 +20,7 @@ public final class Rows {
 
     private Rows() {}
 
-    /**
-     * The row of a specification; keeps the fields of the row it replaces that are unknown here.
-     */
+    /** Encodes a spec row, preserving unknown fields of the row it replaces. */
     public static byte[] spec(Meta meta, Spec spec, Optional<byte[]> replaced) {
         ObjectNode row = Json.object();
         row.set("meta", Json.tree(meta));
@@ -30,7 +30,7 @@ public final class Rows {
         return Json.bytes(row);
     }
 
-    /** The row of a status; keeps the fields of the row it replaces that are unknown here. */
+    /** Encodes a status row, preserving unknown fields of the row it replaces. */
     public static byte[] status(Status status, Optional<byte[]> replaced) {
         ObjectNode row = Json.tree(status);
         replaced.map(Json::readTree)

@@ -4,17 +4,17 @@ import dev.covey.model.Check;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The words of enumerations, for paths, options and messages. */
+/** Converts enum constants to and from the names used in JSON, paths, options and messages. */
 public final class Words {
 
     private Words() {}
 
-    /** The word of a constant as JSON has it. */
+    /** Returns the JSON name of a constant. */
     public static String of(Enum<?> value) {
         return EnumWords.word(value);
     }
 
-    /** Reads a word, whatever its case; what is unknown is refused with the words there are. */
+    /** Parses a name, ignoring case. The error for an unknown name lists the valid ones. */
     public static <E extends Enum<E>> E parse(String field, String word, Class<E> type) {
         E[] all = type.getEnumConstants();
         return Arrays.stream(all)

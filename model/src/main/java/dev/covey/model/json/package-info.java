@@ -1,10 +1,10 @@
 /**
- * JSON of the nouns: how resources are stored and served. The only package of this module that
- * knows the JSON library.
+ * JSON serialization of resources for the store and the API. This is the module's only package that
+ * uses the JSON library.
  *
- * <p>Enumerations are lower camel case ({@code leastLoaded}), states upper camel case ({@code
- * Ready}), instants RFC 3339 in UTC. Fields that this version does not know are kept when a row is
- * written again, so a newer node's rows survive an older one.
+ * <p>Enums are lower camel case ({@code leastLoaded}), states upper camel case ({@code Ready}),
+ * instants RFC 3339 in UTC. Unknown fields are preserved when a row is rewritten, so an older node
+ * does not drop a newer node's data.
  */
 @NullMarked
 package dev.covey.model.json;

@@ -22,18 +22,18 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A certificate authority of the cluster: its certificate and its private key. Immutable; prints
- * without the key. Only masters hold one.
+ * The cluster's certificate authority (CA), which masters use to issue certificates. Immutable;
+ * {@code toString} omits the key.
  */
 public final class Authority {
 
-    /** How long an authority lives. */
+    /** The validity period of a CA certificate. */
     public static final Duration LIFE = Duration.ofDays(3652);
 
-    /** How far certificates reach into the past, for peers whose clocks are behind. */
+    /** How far certificates are backdated, for peers whose clocks are behind. */
     public static final Duration BACK_DATING = Duration.ofMinutes(10);
 
-    /** What its key is called when it is wrapped. */
+    /** The key-wrapping context of the CA key. */
     private static final String PURPOSE = "authority key";
 
     private final X509Certificate certificate;
@@ -49,8 +49,7 @@ public final class Authority {
     }
 
     /**
-     * A new authority for a cluster. A cluster may have several in its life; each has a name of its
-     * own.
+     * Creates a CA with a unique name, since rotation gives a cluster several over time.
      *
      * @param now cluster time
      */
@@ -62,7 +61,7 @@ public final class Authority {
         return new Authority(form.authority(name, key), key, List.of());
     }
 
-    /** The authority whose certificate is among these and whose key is this one. */
+    /** Returns the trusted CA that matches the private key. */
     public static Authority of(Authorities known, P256Key key) {
         return known.certificates().stream()
                 .filter(c -> c.getPublicKey().equals(key.publicKey()))
@@ -71,7 +70,7 @@ public final class Authority {
                 .orElseThrow(Authority::mismatch);
     }
 
-    /** The authority's own certificate. */
+    /** Returns the CA certificate. */
     public X509Certificate certificate() {
         return certificate;
     }
@@ -82,8 +81,7 @@ public final class Authority {
     }
 
     /**
-     * Certifies an authority that is to take this one's place, so that whoever knows only this one
-     * believes that one, too.
+     * Cross-signs this CA's successor, so that peers that trust only this CA accept it too.
      *
      * @param now cluster time
      */
@@ -95,9 +93,9 @@ public final class Authority {
     }
 
     /**
-     * The same authority, showing with each certificate how the ones before it vouch for it.
+     * Returns a copy that appends cross-signed certificates to every chain it issues.
      *
-     * @param all made by {@link #vouchFor}, the newest first
+     * @param all created by {@link #vouchFor}, newest first
      */
     public Authority vouchedFor(List<X509Certificate> all) {
         return new Authority(certificate, key, all);
@@ -107,7 +105,8 @@ public final class Authority {
      * Issues a certificate.
      *
      * @param now cluster time
-     * @return the new certificate, the authority's own, and those that vouch for it, in this order
+     * @return the new certificate, the CA certificate and the cross-signed certificates, in this
+     *     order
      */
     public List<X509Certificate> issue(CertificateOrder order, Instant now, Randomness random) {
         Check.that(
@@ -134,7 +133,7 @@ public final class Authority {
         return List.copyOf(chain);
     }
 
-    /** Signs a content under a heading; {@link Authorities#verify} checks it. */
+    /** Signs content under a domain-separation heading, for {@link Authorities#verify}. */
     public byte[] sign(String heading, byte[] content) {
         try {
             Signature signer = Signature.getInstance("SHA256withECDSA");
@@ -146,12 +145,12 @@ public final class Authority {
         }
     }
 
-    /** The private key, encrypted so that only one node can open it. */
+    /** Returns the private key, encrypted to a node's public key. */
     public byte[] wrapFor(ECPublicKey node) {
         return KeyWrap.wrap(key.encoded(), node, PURPOSE);
     }
 
-    /** Opens what {@link #wrapFor} made; its certificate must be among the known authorities. */
+    /** Decrypts the output of {@link #wrapFor}; the CA must be in the trust bundle. */
     public static Authority unwrap(byte[] box, P256Key node, Authorities known) {
         return of(known, P256Key.read(KeyWrap.unwrap(box, node, PURPOSE)));
     }
@@ -166,7 +165,7 @@ public final class Authority {
         return of(new Authorities(Pem.certificates(certificatesPem)), P256Key.readPem(keyPem));
     }
 
-    // 127 bits of chance and positive: RFC 5280 4.1.2.2 allows at most 20 bytes.
+    // A positive, random 127-bit number: RFC 5280 4.1.2.2 allows at most 20 bytes.
     private static BigInteger serial(Randomness random) {
         return new BigInteger(1, random.bytes(16)).clearBit(127).setBit(126);
     }

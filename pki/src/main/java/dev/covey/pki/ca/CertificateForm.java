@@ -31,20 +31,20 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Fills in certificates by the profile of RFC 5280.
+ * Builds and signs X.509 certificates (RFC 5280) for the cluster's CA.
  *
- * @param from whole seconds
- * @param until whole seconds
+ * @param from start of validity, in whole seconds
+ * @param until end of validity, in whole seconds
  */
 record CertificateForm(BigInteger serial, Instant from, Instant until) {
 
-    /** An authority's certificate, signed by itself, under which nothing but leaves may stand. */
+    /** Creates a self-signed CA certificate that may sign only leaf certificates. */
     X509Certificate authority(PeerName name, P256Key key) {
         X500Name subject = subject("Covey authority " + name.id(), BCStyle.O, name.clusterId());
         return authority(new Parties(subject, subject), name, key.publicKey(), key);
     }
 
-    /** The same authority as another certificate names, signed by the one before it. */
+    /** Creates a certificate for the next CA, cross-signed by its predecessor. */
     X509Certificate voucher(X509Certificate next, X509Certificate issuer, P256Key issuerKey) {
         PeerName name = PeerName.of(next).orElseThrow();
         return authority(
@@ -86,7 +86,7 @@ record CertificateForm(BigInteger serial, Instant from, Instant until) {
         }
     }
 
-    /** A holder's certificate. */
+    /** Creates a leaf certificate. */
     X509Certificate leaf(CertificateOrder order, X509Certificate issuer, P256Key issuerKey) {
         X500Name by = subjectOf(issuer);
         X500Name subject = subject(order.name().id(), BCStyle.O, order.name().clusterId());

@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What to certify. All of it but the key is decided by the issuer.
+ * The contents of a certificate for the CA to issue. The issuer decides everything except the key.
  *
- * @param name whose it is
- * @param key the holder's public key, from a checked {@link SigningRequest}
- * @param dnsNames host names for clients that look at them, at most 32
- * @param addresses IP addresses in writing, at most 32
- * @param life from now, one minute to ten years; cut short by the end of the authority
+ * @param name the subject
+ * @param key the subject's public key, from a verified {@link SigningRequest}
+ * @param dnsNames DNS subject alternative names, at most 32
+ * @param addresses IP address literals, at most 32
+ * @param life validity from now, one minute to ten years; capped at the CA's expiry
  */
 public record CertificateOrder(
         PeerName name, PublicKey key, Set<String> dnsNames, Set<String> addresses, Duration life) {
 
-    /** How long a node's certificate lives. */
+    /** The validity period of a node certificate. */
     public static final Duration NODE_LIFE = Duration.ofHours(24);
 
     private static final int MOST_NAMES = 32;
@@ -56,7 +56,7 @@ public record CertificateOrder(
                 name.uri());
     }
 
-    /** A member's certificate, which lives a day. */
+    /** Describes a node certificate, which is valid for one day. */
     public static CertificateOrder node(
             String clusterId,
             String nodeId,

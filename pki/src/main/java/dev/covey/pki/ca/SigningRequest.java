@@ -15,17 +15,17 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /**
- * A request for a certificate (PKCS#10, RFC 2986) whose sender has shown to hold the private key.
- * Only the key is taken from it: what names it asks for is not even read.
+ * A certificate signing request (PKCS#10, RFC 2986) with verified proof of possession. Only the key
+ * is used; requested names are ignored.
  *
- * @param key the sender's public key, valid and on P-256
+ * @param key the sender's validated P-256 public key
  */
 public record SigningRequest(ECPublicKey key) {
 
-    /** Longest request that is read, in bytes. */
+    /** Maximum size of a request, in bytes. */
     public static final int MOST = 4096;
 
-    /** Makes a request for a key, in DER. */
+    /** Creates a DER-encoded request for a key. */
     public static byte[] make(P256Key key) {
         try {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
@@ -53,7 +53,7 @@ public record SigningRequest(ECPublicKey key) {
         } catch (ProblemException e) {
             throw e;
         } catch (IOException | PKCSException | OperatorCreationException | RuntimeException e) {
-            // The parser answers hostile bytes with many kinds of run-time exceptions.
+            // The parser throws many kinds of runtime exceptions on hostile input.
             throw refused("it cannot be read");
         }
         throw refused("its signature does not match its key");

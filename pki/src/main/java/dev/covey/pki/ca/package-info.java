@@ -1,6 +1,6 @@
 /**
- * The cluster's certificate authority: makes itself, reads signing requests, issues certificates.
- * Dates are given by the caller, so that cluster time is the only judge.
+ * The cluster's certificate authority, which verifies signing requests and issues certificates.
+ * Callers pass in the time, so all dates are based on cluster time.
  */
 @NullMarked
 package dev.covey.pki.ca;

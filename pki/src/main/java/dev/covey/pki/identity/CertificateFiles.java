@@ -21,23 +21,23 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * A certificate and key that someone else issued, as files in PEM: what {@code --tls-cert} and
- * {@code --tls-key} name. Takes RSA and EC keys in PKCS#8, PKCS#1 and SEC 1, unencrypted.
+ * Loads an externally issued certificate and key from PEM, as given by {@code --tls-cert} and
+ * {@code --tls-key}. Accepts unencrypted RSA and EC keys in PKCS#8, PKCS#1 and SEC 1.
  */
 public final class CertificateFiles {
 
     private CertificateFiles() {}
 
     /**
-     * Reads both and checks that they belong together. Dates are not looked at.
+     * Loads both files and checks that they match. Does not check expiry.
      *
-     * @param certificate the holder's certificate first, then those in between
+     * @param certificate the leaf certificate, followed by any intermediates
      */
     public static Credentials load(Path certificate, Path key) {
         return read(certificate, text(certificate), key, text(key));
     }
 
-    /** The same of texts that somebody sent. */
+    /** Like {@link #load}, but parses PEM strings. */
     public static Credentials read(String certificate, String key) {
         return read("the certificate", certificate, "the key", key);
     }
@@ -88,7 +88,7 @@ public final class CertificateFiles {
                 next = parser.readObject();
             }
         } catch (IOException | RuntimeException e) {
-            // The parser's words could hold pieces of the key.
+            // The parser's message could contain parts of the key.
             throw refused(file, "the key in it cannot be read");
         }
         throw refused(file, "it holds no unencrypted private key");

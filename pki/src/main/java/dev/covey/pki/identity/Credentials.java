@@ -7,9 +7,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A private key and the certificate chain that speaks for it. Prints without the key.
+ * A private key and its certificate chain, as presented in TLS. {@code toString} omits the key.
  *
- * @param chain the holder's own certificate first
+ * @param chain the leaf certificate first
  */
 public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
@@ -18,7 +18,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         Check.range("certificates", chain.size(), 1, 8);
     }
 
-    /** The holder's own certificate. */
+    /** Returns the leaf certificate. */
     public X509Certificate certificate() {
         return chain.getFirst();
     }

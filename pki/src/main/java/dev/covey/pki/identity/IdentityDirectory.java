@@ -24,7 +24,7 @@ public final class IdentityDirectory {
     private final Path certificate;
     private final Path authorities;
 
-    /** The identity in this directory, which is made if it is missing. */
+    /** Opens the directory, creating it if necessary. */
     public IdentityDirectory(Path directory) {
         SecretFile.ownDirectory(directory);
         key = directory.resolve("node.key");
@@ -34,24 +34,24 @@ public final class IdentityDirectory {
         authorities = directory.resolve("authorities.crt");
     }
 
-    /** The node's key; made and stored at the first call. */
+    /** Returns the node's key, generating and storing it on first use. */
     public P256Key key() {
         return keptIn(key);
     }
 
-    /** The key that is to take the place of the node's; made and stored at the first call. */
+    /** Returns the replacement key for a rotation, generating and storing it on first use. */
     public P256Key nextKey() {
         return keptIn(nextKey);
     }
 
-    /** The next key, if one was made. */
+    /** Returns the replacement key, if one exists. */
     public Optional<P256Key> madeKey() {
         return stored(nextKey);
     }
 
     /**
-     * The key of the port of console and API, which stays, for people pin it in lines that they
-     * paste; made and stored at the first call.
+     * Returns the HTTPS server key, generating and storing it on first use. It is never rotated,
+     * because commands that users paste pin it.
      */
     public P256Key serverKey() {
         return keptIn(serverKey);
@@ -67,7 +67,7 @@ public final class IdentityDirectory {
                         });
     }
 
-    /** The identity, or empty if this node belongs to no cluster. A damaged one is refused. */
+    /** Returns the identity, or empty if the node is in no cluster. Throws if it is corrupt. */
     public Optional<NodeIdentity> load() {
         Optional<String> chain = SecretFile.readText(certificate, Pem.MOST);
         if (chain.isEmpty()) {
@@ -83,7 +83,7 @@ public final class IdentityDirectory {
                                         .orElseThrow(() -> missing(authorities)))));
     }
 
-    /** The next key takes the place of the node's once the certificate is for it. */
+    /** Promotes the replacement key once the certificate matches it. */
     private void succeed(X509Certificate certificate) {
         stored(nextKey)
                 .filter(next -> next.publicKey().equals(certificate.getPublicKey()))
@@ -100,16 +100,15 @@ public final class IdentityDirectory {
         if (!pin.equals(key().pin()) && madeKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
             throw new IllegalArgumentException("the identity is for another key");
         }
-        // A crash between these steps must leave a certificate that the authorities beside it
-        // signed:
-        // both the old and the new are believed while the certificate is replaced.
+        // Trust both the old and the new CA while the certificate is replaced, so that it still
+        // verifies after a crash between these steps.
         SecretFile.write(authorities, withOld(identity.authorities()).pem());
         SecretFile.write(certificate, Pem.text(identity.chain()));
         succeed(identity.certificate());
         SecretFile.write(authorities, identity.authorities().pem());
     }
 
-    /** Deletes certificate, keys and authorities: the node has left its cluster. */
+    /** Deletes the certificate, keys and trust bundle after the node has left its cluster. */
     public void wipe() {
         SecretFile.delete(certificate);
         SecretFile.delete(key);

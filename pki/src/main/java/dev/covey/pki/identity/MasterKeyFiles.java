@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * {@code ca.key} and {@code seal.key} in a master's directory {@code pki}: each encrypted to the
- * node's own key, mode 0600. Only masters have them.
+ * Stores a master's CA key and sealing keys as {@code pki/ca.key} and {@code pki/seal.key}. Each is
+ * encrypted to the node's key and has mode 0600.
  */
 public final class MasterKeyFiles {
 
@@ -27,7 +27,7 @@ public final class MasterKeyFiles {
     private final Path authority;
     private final Path seal;
 
-    /** The files in this directory, which is made if it is missing. */
+    /** Opens the directory, creating it if necessary. */
     public MasterKeyFiles(Path directory) {
         SecretFile.ownDirectory(directory);
         authority = directory.resolve("ca.key");
@@ -41,23 +41,23 @@ public final class MasterKeyFiles {
         write(authority, keys.authority().wrapFor(node.publicKey()));
     }
 
-    /** The keys as far as the node's one key opens them; see {@link #load(List, Authorities)}. */
+    /** Loads the keys with a single node key; see {@link #load(List, Authorities)}. */
     public Optional<MasterKeys> load(P256Key node, Authorities known) {
         return load(List.of(node), known);
     }
 
     /**
-     * The keys, or empty if this node holds none. Damaged ones are refused.
+     * Returns the keys, or empty if this node has none. Throws if they are corrupt.
      *
-     * @param node the node's key, and perhaps the next one: while that takes its place each file
-     *     may be encrypted to either
-     * @param known must have the authority's certificate
+     * @param node the node's key and, during rotation, its replacement; each file may be encrypted
+     *     to either
+     * @param known must contain the CA certificate
      */
     public Optional<MasterKeys> load(List<P256Key> node, Authorities known) {
         Optional<byte[]> authorityBox = read(authority);
         Optional<byte[]> sealBox = read(seal);
         if (authorityBox.isEmpty()) {
-            // Also after a crash while storing the first time, which wrote only the other.
+            // Also happens if the first store() crashed after writing only the sealing keys.
             return Optional.empty();
         }
         byte[] sealKeys =
@@ -85,7 +85,7 @@ public final class MasterKeyFiles {
         return opening.apply(keys.getLast());
     }
 
-    /** Deletes the keys: the node is a master no longer. */
+    /** Deletes the keys when the node is no longer a master. */
     public void wipe() {
         SecretFile.delete(authority);
         SecretFile.delete(seal);

@@ -11,24 +11,24 @@ import java.security.interfaces.ECPublicKey;
 import java.time.Instant;
 
 /**
- * What every master holds and nobody else: the authority that issues and the keys that seal. Leaves
- * a master only wrapped for another one.
+ * The secrets that only masters hold: the CA and the sealing keys. They are transferred only
+ * encrypted to another master's key.
  */
 public record MasterKeys(Authority authority, SealKeys sealKeys) {
 
     private static final String PURPOSE = "master keys";
 
-    /** The keys of a new cluster. */
+    /** Generates the keys of a new cluster. */
     public static MasterKeys make(String clusterId, Instant now, Randomness random) {
         return new MasterKeys(Authority.make(clusterId, now, random), SealKeys.make(random));
     }
 
-    /** The keys, encrypted so that only one node can open them. */
+    /** Returns the keys, encrypted to a node's public key. */
     public byte[] wrapFor(ECPublicKey node) {
         return KeyWrap.wrap(pem().getBytes(StandardCharsets.UTF_8), node, PURPOSE);
     }
 
-    /** Opens what {@link #wrapFor} made; the authority must be among the known ones. */
+    /** Decrypts the output of {@link #wrapFor}; the CA must be in the trust bundle. */
     public static MasterKeys unwrap(byte[] box, P256Key node, Authorities known) {
         String text = new String(KeyWrap.unwrap(box, node, PURPOSE), StandardCharsets.UTF_8);
         return parse(text, known);
@@ -39,7 +39,7 @@ public record MasterKeys(Authority authority, SealKeys sealKeys) {
         return authority.keyPem() + sealKeys.pem();
     }
 
-    /** Reads what {@link #pem} wrote; the authority must be among the known ones. */
+    /** Parses the output of {@link #pem}; the CA must be in the trust bundle. */
     public static MasterKeys parse(String text, Authorities known) {
         return new MasterKeys(Authority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
     }

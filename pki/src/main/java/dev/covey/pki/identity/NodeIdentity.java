@@ -9,12 +9,13 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A node's identity. What does not fit together (another key, an authority that is not believed, no
- * node's certificate) is refused. Dates are not looked at: an expired certificate is renewed.
+ * A node's private key, certificate and trusted CAs. The constructor rejects a mismatched key, an
+ * untrusted issuer or a non-node certificate. It accepts an expired certificate, which can be
+ * renewed.
  *
- * @param key the node's own key
- * @param chain the node's certificate and its authority's
- * @param authorities whom the node believes
+ * @param key the node's key
+ * @param chain the node's certificate, then its CA's
+ * @param authorities the CAs that the node trusts
  */
 public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities authorities) {
 
@@ -38,17 +39,17 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities
         return chain.getFirst();
     }
 
-    /** What TLS presents. */
+    /** Returns the credentials to present in TLS. */
     public Credentials credentials() {
         return new Credentials(key.privateKey(), chain);
     }
 
-    /** The same node with a renewed certificate or other authorities. */
+    /** Returns a copy with a renewed certificate or a new trust bundle. */
     public NodeIdentity renewed(List<X509Certificate> newChain, Authorities newAuthorities) {
         return renewed(key, newChain, newAuthorities);
     }
 
-    /** The same node with another key and its certificate. */
+    /** Returns a copy with a new key and its certificate. */
     public NodeIdentity renewed(
             P256Key newKey, List<X509Certificate> newChain, Authorities newAuthorities) {
         NodeIdentity next = new NodeIdentity(newKey, newChain, newAuthorities);

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** When a certificate is to be renewed. Pure: the same certificate always gives the same moment. */
+/** Computes when a certificate is due for renewal. The time depends only on the certificate. */
 public final class Renewal {
 
-    /** The least time between two attempts; callers must keep it whatever the clock says. */
+    /**
+     * Minimum interval between attempts, which callers must observe regardless of the wall clock.
+     */
     public static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
 
     private static final double EARLIEST = 0.5;
@@ -20,8 +22,8 @@ public final class Renewal {
     private Renewal() {}
 
     /**
-     * The moment at 50-80 % of the certificate's life. Where in between follows from the
-     * certificate itself, so that a cluster's nodes do not all come at once.
+     * Returns the renewal time, at 50-80 % of the validity period. Jitter derived from the
+     * certificate keeps nodes from all renewing at once.
      */
     public static Instant at(X509Certificate certificate) {
         Instant from = certificate.getNotBefore().toInstant();
@@ -31,8 +33,8 @@ public final class Renewal {
     }
 
     /**
-     * True if the certificate should be renewed now. Also true for one that is not valid yet: then
-     * this clock or the issuer's is wrong, and the answer to an attempt will tell.
+     * Returns whether to renew now. Also true for a certificate that is not valid yet, which
+     * indicates clock skew that a renewal attempt will reveal.
      */
     public static boolean due(X509Certificate certificate, InstantSource clock) {
         Instant now = clock.instant();
@@ -40,7 +42,7 @@ public final class Renewal {
                 || now.isBefore(certificate.getNotBefore().toInstant());
     }
 
-    /** How long to wait before looking again: up to the due moment, at most an hour. */
+    /** Returns the delay until the next check: until renewal is due, at most one hour. */
     public static Duration pause(X509Certificate certificate, InstantSource clock) {
         if (due(certificate, clock)) {
             return LEAST_PAUSE;

@@ -1,6 +1,6 @@
 /**
- * Who this node is: its key, which is made here and never leaves, its certificate, the authorities
- * it believes; how that lies on disk; and when the certificate is to be renewed.
+ * A node's identity (private key, certificate and trusted CAs), its storage on disk and its renewal
+ * schedule. The key is generated locally and never leaves the node.
  */
 @NullMarked
 package dev.covey.pki.identity;

@@ -5,10 +5,10 @@ import dev.covey.pki.x509.IpAddress;
 import java.net.InetAddress;
 
 /**
- * A range of addresses (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or {@code
- * 2001:db8::/32}; a bare address is a range of one.
+ * An IP address range in CIDR notation (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or
+ * {@code 2001:db8::/32}. A bare address is a range of one.
  *
- * @param bits how many leading bits count
+ * @param bits the prefix length
  */
 public record Cidr(InetAddress address, int bits) {
 
@@ -18,12 +18,12 @@ public record Cidr(InetAddress address, int bits) {
         Check.range("cidr", bits, 0, address.getAddress().length * 8L);
     }
 
-    /** Reads a range; anything else is refused naming {@code cidr}. */
+    /** Parses a range, reporting errors for the field {@code cidr}. */
     public static Cidr parse(String text) {
         return parse("cidr", text);
     }
 
-    /** Reads a range; anything else is refused naming {@code field}. */
+    /** Parses a range, reporting errors for the given field. */
     public static Cidr parse(String field, String text) {
         Check.text(field, text, 1, 64);
         int slash = text.indexOf('/');

@@ -13,10 +13,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Shows a master that dials back that it has reached the machine which asked for it, and no other.
- * The machine makes a nonce for one check and sends it inside TLS; the dialler sends a challenge,
- * and whoever listens answers with HMAC-SHA-256 (RFC 2104) of it under the nonce. Who merely finds
- * the open port learns nothing. Immutable; safe from any thread; prints as dots.
+ * A challenge-response check by which a master verifies that its dial-back reached the joining
+ * machine. The machine sends a one-time nonce over TLS; the master then dials back with a challenge
+ * and expects its HMAC-SHA-256 (RFC 2104) under the nonce. A port scanner learns nothing.
+ * Immutable, thread-safe and redacted when printed.
  */
 public final class DialProof {
 
@@ -48,12 +48,12 @@ public final class DialProof {
         throw malformed();
     }
 
-    /** The nonce in base64url, for a master whose authority was checked. */
+    /** Returns the nonce in base64url. Send it only to a master whose CA was verified. */
     public String text() {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(nonce);
     }
 
-    /** The side that was dialled: answers one challenge. What is no challenge gets no answer. */
+    /** Answers one challenge on the listening side. Incomplete challenges are ignored. */
     public void answer(InputStream in, OutputStream out) throws IOException {
         byte[] challenge = in.readNBytes(BYTES);
         if (challenge.length == BYTES) {
@@ -63,9 +63,9 @@ public final class DialProof {
     }
 
     /**
-     * The side that dials: true if the other one knows the nonce.
+     * Sends a challenge and returns whether the peer knows the nonce.
      *
-     * @param challenge {@value #BYTES} bytes that were never used before
+     * @param challenge {@value #BYTES} bytes, never used before
      */
     public boolean demand(InputStream in, OutputStream out, byte[] challenge) throws IOException {
         out.write(challenge);

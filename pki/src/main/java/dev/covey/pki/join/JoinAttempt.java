@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * A machine that wants to join, as a master sees it.
+ * A machine's attempt to join, which a master validates against the stored join string.
  *
- * @param from the address it comes from
- * @param roles what it wants to become
+ * @param from the source address
+ * @param roles the requested roles
  */
 public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) {
 
@@ -22,9 +22,9 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
     }
 
     /**
-     * Refuses unless the join string lets this machine in. The secret is checked first: who does
-     * not have it learns nothing else. Whether the string still exists and who used it meanwhile is
-     * for the transaction to assert.
+     * Throws unless the join string admits this machine. The secret is checked first, so a caller
+     * without it learns nothing. The transaction must guard against concurrent use or deletion of
+     * the join string.
      *
      * @param now cluster time
      */
@@ -52,7 +52,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
         }
     }
 
-    /** The same refusal for a wrong secret and for a join string that does not exist. */
+    /** Returns the error used for both a wrong secret and a nonexistent join string. */
     public static ProblemException unknown() {
         return new ProblemException(
                 new Problem.Unauthenticated(

@@ -7,8 +7,8 @@ import dev.covey.pki.Randomness;
 import java.util.Base64;
 
 /**
- * The secret of a join string: 160 random bits, so a plain SHA-256 of it may be stored. Prints as
- * dots.
+ * The secret of a join string: 160 random bits, so a plain SHA-256 hash is safe to store. Redacted
+ * when printed.
  */
 public final class JoinSecret {
 
@@ -46,17 +46,17 @@ public final class JoinSecret {
         return bytes.clone();
     }
 
-    /** The secret in base64url, to be sent to a master whose authority was checked. */
+    /** Returns the secret in base64url. Send it only to a master whose CA was verified. */
     public String text() {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** What a master stores: SHA-256, 64 hexadecimal digits. */
+    /** Returns the hash that masters store: SHA-256, 64 hexadecimal digits. */
     public String hash() {
         return Digest.hex(bytes);
     }
 
-    /** True if this is the secret that was hashed; takes the same time either way. */
+    /** Compares this secret with a stored hash in constant time. */
     public boolean matches(String storedHash) {
         return Digest.same(hash(), storedHash);
     }

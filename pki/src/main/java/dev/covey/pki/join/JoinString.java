@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The one line that lets a machine join: where the masters are, how to recognise them, and the
- * secret. Its text form starts with {@code covey1-} and carries a checksum, so that a mutilated
- * line is told apart from a wrong one. Prints without the secret.
+ * The token that lets a machine join a cluster: the masters' addresses, the CA digest and a secret.
+ * Its text form starts with {@code covey1-} and has a checksum to detect copy errors. {@code
+ * toString} omits the secret.
  *
- * @param masters HTTPS addresses of masters, 1-16, the likeliest first
- * @param authorityDigest SHA-256 of the cluster authority's certificate in DER, hex
+ * @param masters HTTPS addresses of masters, 1-16, in order of preference
+ * @param authorityDigest hex SHA-256 of the DER-encoded CA certificate
  * @param secretId id of the join string's row
- * @param roles what the machine may become
- * @param expiresAt cluster time, whole seconds; only the masters judge it
+ * @param roles the roles that the machine may take
+ * @param expiresAt cluster time, whole seconds; enforced only by masters
  */
 public record JoinString(
         List<Endpoint> masters,
@@ -27,7 +27,7 @@ public record JoinString(
         Set<Role> roles,
         Instant expiresAt) {
 
-    /** The most master addresses one string carries. */
+    /** Maximum number of master addresses in a join string. */
     public static final int MOST_MASTERS = 16;
 
     public JoinString {
@@ -44,15 +44,15 @@ public record JoinString(
         expiresAt = expiresAt.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** The line of text. It holds the secret: show it once, to the one who asked for it. */
+    /** Returns the text form. It contains the secret, so show it only once, to the requester. */
     public String text() {
         return JoinStringText.write(this);
     }
 
     /**
-     * Reads a line of text; blanks and line breaks in it are skipped. What is wrong with it is said
-     * by the code of the refusal: {@code join_string_empty}, {@code join_string_unknown}, {@code
-     * join_string_version}, {@code join_string_too_long} or {@code join_string_damaged}.
+     * Parses the text form, ignoring whitespace. The error codes are {@code join_string_empty},
+     * {@code join_string_unknown}, {@code join_string_version}, {@code join_string_too_long} and
+     * {@code join_string_damaged}.
      */
     public static JoinString parse(String text) {
         return JoinStringText.read(text);

@@ -74,7 +74,7 @@ final class JoinStringText {
                 | DateTimeException
                 | ArithmeticException
                 | ProblemException e) {
-            // Not passed on: what it quotes could be a piece of the secret.
+            // The cause is dropped because its message could quote part of the secret.
             throw refused("damaged", "its content is invalid");
         }
     }
@@ -153,7 +153,7 @@ final class JoinStringText {
         return roles;
     }
 
-    // Written out, so that the order of the enum is no part of the form.
+    // Explicit values keep the format independent of the enum's order.
     private static int bit(Role role) {
         return switch (role) {
             case MASTER -> 1;

@@ -1,7 +1,4 @@
-/**
- * How a machine becomes a member: the one line of text that lets it in, what a master checks before
- * it does, and how the machine knows the cluster before it tells its secret.
- */
+/** Join strings, and the checks by which a joining machine and a master authenticate each other. */
 @NullMarked
 package dev.covey.pki.join;
 

@@ -13,10 +13,10 @@ import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
 /**
- * An X25519 key (RFC 7748) as Reality writes it: 32 bytes in base64url without padding. Prints
- * without the private half.
+ * An X25519 key pair (RFC 7748) in Reality's encoding: 32 bytes in unpadded base64url. {@code
+ * toString} omits the private key.
  *
- * @param privateKey for the inbound's core
+ * @param privateKey for the VPN core
  * @param publicKey for clients
  */
 public record RealityKeys(String privateKey, String publicKey) {
@@ -27,14 +27,14 @@ public record RealityKeys(String privateKey, String publicKey) {
     /** A fresh key. */
     public static RealityKeys make(Randomness random) {
         byte[] scalar = random.bytes(BYTES);
-        // RFC 7748 5: cores expect the bits set as they would set them.
+        // Clamp the scalar (RFC 7748 5), as VPN cores expect.
         scalar[0] &= (byte) 248;
         scalar[31] &= 127;
         scalar[31] |= 64;
         return of(scalar);
     }
 
-    /** The key with this private half; a text that is none is refused without repeating it. */
+    /** Derives the key pair from a private key. Errors do not quote the input. */
     public static RealityKeys of(String privateKey) {
         boolean form = privateKey.matches("[A-Za-z0-9_-]{43}");
         Check.that(form, "privateKey", "32 bytes in base64url", "something else");
@@ -52,7 +52,7 @@ public record RealityKeys(String privateKey, String publicKey) {
                 encoder.encodeToString(scalar), encoder.encodeToString(publicOf(scalar)));
     }
 
-    // The public half is what the private number makes of the base point: a key agreement with it.
+    // The public key is the result of a key agreement with the base point.
     private static byte[] publicOf(byte[] scalar) {
         try {
             KeyFactory factory = KeyFactory.getInstance("X25519");

@@ -4,7 +4,7 @@ import dev.covey.pki.Randomness;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** Random UUIDs (RFC 9562, version 4), such as VLESS clients authenticate with. */
+/** Generates random UUIDs (RFC 9562, version 4), which VLESS clients use as credentials. */
 public final class Uuids {
 
     private Uuids() {}

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.security.GeneralSecurityException;
 
 /**
- * Decrypts what {@link PassphraseOutput} wrote. Gives nothing that was changed; who has read to the
- * end knows that it was the end. For one thread.
+ * Decrypts a stream written by {@link PassphraseOutput}. It returns only authenticated data and
+ * detects truncation. Not thread-safe.
  */
 public final class PassphraseInput extends InputStream {
 
@@ -22,9 +22,9 @@ public final class PassphraseInput extends InputStream {
     private boolean over;
 
     /**
-     * Begins to read a file. Closing that stream is the caller's.
+     * Reads the header and derives the key. The caller closes the underlying stream.
      *
-     * @throws dev.covey.model.ProblemException for another passphrase
+     * @throws dev.covey.model.ProblemException if the passphrase is wrong
      */
     public PassphraseInput(InputStream in, String passphrase) throws IOException {
         this.in = in;
@@ -59,7 +59,9 @@ public final class PassphraseInput extends InputStream {
         return many;
     }
 
-    /** Only who looks ahead knows which chunk is the last, and its nonce says whether it was. */
+    /**
+     * Decrypts the next chunk. Reads one chunk ahead, because the last chunk has a different nonce.
+     */
     private void next() throws IOException {
         byte[] locked = ahead;
         ahead = locked.length < LOCKED ? new byte[0] : in.readNBytes(LOCKED);

@@ -16,20 +16,21 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * The key of one file: Argon2id (RFC 9106) of a passphrase under a fresh salt. The file is cut into
- * chunks, each encrypted with AES-256-GCM under a nonce of its number and whether it is the last
- * (the STREAM construction of Hoang, Reyhanitabar, Rogaway and Vizár, 2015): none can be changed,
- * moved or cut off unnoticed. Making one takes {@value #MEMORY_KIB} KiB for some 100 ms.
+ * The encryption key of one passphrase-protected file, derived with Argon2id (RFC 9106) and a
+ * random salt. Each chunk is encrypted with AES-256-GCM under a nonce made of its index and a
+ * last-chunk flag (the STREAM construction of Hoang, Reyhanitabar, Rogaway and Vizár, 2015), which
+ * detects modification, reordering and truncation. Derivation takes {@value #MEMORY_KIB} KiB and
+ * about 100 ms.
  */
 final class PassphraseKey {
 
     /** Plain bytes in each chunk but the last. */
     static final int CHUNK = 1 << 16;
 
-    /** What encryption adds to a chunk. */
+    /** Size of a chunk's authentication tag. */
     static final int TAG = 16;
 
-    /** The bytes that a file begins with: cost, salt, and what tells a wrong passphrase. */
+    /** Size of the file header: cost parameters, salt and a passphrase check value. */
     static final int HEAD = 40;
 
     private static final int MEMORY_KIB = 32 * 1024;
@@ -62,7 +63,7 @@ final class PassphraseKey {
         return new PassphraseKey(head, new SecretKeySpec(made, 0, KEY, "AES"));
     }
 
-    /** The key of a file that begins so; another passphrase is refused. */
+    /** Derives the key from a file header; throws if the passphrase is wrong. */
     static PassphraseKey of(String passphrase, byte[] head) {
         ByteBuffer in = ByteBuffer.wrap(head);
         int memory = in.getInt();
@@ -71,7 +72,7 @@ final class PassphraseKey {
         in.get(salt);
         byte[] check = new byte[CHECK];
         in.get(check);
-        // A stranger's file must not cost more than a few seconds and a bounded part of memory.
+        // Limit the time and memory that an untrusted file can consume.
         boolean bearable =
                 memory >= 8 && memory <= MOST_MEMORY_KIB && passes >= 1 && passes <= MOST_PASSES;
         if (bearable) {
@@ -87,7 +88,7 @@ final class PassphraseKey {
                                 + " match, or the file header is damaged."));
     }
 
-    /** What the file begins with. */
+    /** Returns the file header. */
     byte[] head() {
         return head.clone();
     }
@@ -104,7 +105,7 @@ final class PassphraseKey {
     /**
      * Decrypts one chunk.
      *
-     * @throws GeneralSecurityException if it is not what was encrypted in this place
+     * @throws GeneralSecurityException if the chunk was modified or moved
      */
     byte[] unlock(long number, boolean last, byte[] locked) throws GeneralSecurityException {
         return cipher(Cipher.DECRYPT_MODE, number, last).doFinal(locked);

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Encrypts what is written. Without {@link #finish} the file has no end and cannot be read: what
- * was interrupted is never taken for whole. For one thread.
+ * Encrypts a stream with a passphrase. Unless {@link #finish} is called, readers reject the file as
+ * truncated. Not thread-safe.
  */
 public final class PassphraseOutput extends OutputStream {
 
@@ -16,7 +16,7 @@ public final class PassphraseOutput extends OutputStream {
     private int filled;
     private long number;
 
-    /** Begins a file. Closing that stream is the caller's. */
+    /** Writes the file header. The caller closes the underlying stream. */
     public PassphraseOutput(OutputStream out, String passphrase, Randomness random)
             throws IOException {
         this.out = out;
@@ -43,7 +43,7 @@ public final class PassphraseOutput extends OutputStream {
         }
     }
 
-    /** Writes the end; nothing may follow. */
+    /** Writes the final chunk; nothing may be written afterwards. */
     public void finish() throws IOException {
         pass(true);
         out.flush();

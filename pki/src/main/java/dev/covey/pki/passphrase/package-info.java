@@ -1,6 +1,6 @@
 /**
- * Files that leave the cluster: encrypted with a key made of a passphrase, so that whoever has the
- * passphrase and nobody else reads them, and a reader notices every change, also a missing end.
+ * Authenticated, passphrase-based encryption for files that leave the cluster, such as backups.
+ * Readers detect modification and truncation.
  */
 @NullMarked
 package dev.covey.pki.passphrase;

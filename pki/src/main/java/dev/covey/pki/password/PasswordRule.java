@@ -5,16 +5,16 @@ import dev.covey.model.ProblemException;
 import dev.covey.pki.RandomText;
 import dev.covey.pki.Randomness;
 
-/** Which passwords are taken, and new ones that people can read aloud. */
+/** Validates administrators' passwords and generates new ones that are easy to read aloud. */
 public final class PasswordRule {
 
-    /** The fewest characters of a chosen password. */
+    /** Minimum length of a user-chosen password. */
     public static final int LEAST = 10;
 
-    /** The most characters of any password. */
+    /** Maximum length of any password. */
     public static final int MOST = 256;
 
-    // Without letters and digits that are taken for each other.
+    // Omits easily confused letters and digits.
     private static final String READABLE = "abcdefghjkmnpqrstuvwxyz23456789";
 
     private PasswordRule() {}
@@ -24,7 +24,9 @@ public final class PasswordRule {
         return RandomText.of(random, READABLE, 20).replaceAll("(.{5})(?=.)", "$1-");
     }
 
-    /** Refuses a chosen password that is too short, too long or one character over and over. */
+    /**
+     * Rejects a password that is too short, too long or has fewer than four distinct characters.
+     */
     public static void check(String password) {
         int characters = password.codePointCount(0, password.length());
         if (characters < LEAST || characters > MOST) {
@@ -36,7 +38,7 @@ public final class PasswordRule {
     }
 
     private static ProblemException refused(String why) {
-        // The password itself is never repeated.
+        // Never include the password in the error.
         return new ProblemException(
                 new Problem.Invalid(
                         "password",

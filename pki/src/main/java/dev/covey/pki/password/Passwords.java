@@ -14,9 +14,9 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * Hashes and checks passwords with Argon2id (RFC 9106) at OWASP's cost: 19 MiB, 2 passes, 1 lane. A
- * hash computes for some ten milliseconds on the caller's thread. Hashes run one at a time and
- * reuse their memory. Safe from any thread.
+ * Hashes and verifies passwords with Argon2id (RFC 9106) at OWASP's cost: 19 MiB, 2 passes, 1 lane.
+ * A hash takes tens of milliseconds on the calling thread. Hashes run one at a time and reuse their
+ * memory. Thread-safe.
  */
 public final class Passwords {
 
@@ -43,14 +43,14 @@ public final class Passwords {
                 .text();
     }
 
-    /** True if the stored text was made from this password. */
+    /** Returns whether the password matches the stored hash. */
     public boolean verify(String password, String stored) {
         return matches(PhcString.parse(stored), password);
     }
 
     /**
-     * Takes as long as {@link #verify} and is always false: for names that do not exist, so that
-     * the time of an answer does not tell which do.
+     * Returns false after as long as {@link #verify} takes. Use it for unknown accounts, so that
+     * timing does not reveal which exist.
      */
     public boolean verifyNobody(String password) {
         matches(nobody, password);
@@ -58,7 +58,7 @@ public final class Passwords {
     }
 
     /**
-     * True if a stored text should be made again at the next login, because the cost has changed.
+     * Returns whether a hash should be recomputed at the next login because the cost has changed.
      */
     public static boolean outdated(String stored) {
         return !PhcString.parse(stored).cost().equals(Cost.CURRENT);

@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An Argon2id hash in the PHC string format, as the reference implementation writes it. What is
- * read is bounded, so that a damaged row cannot ask for much memory or time.
+ * An Argon2id hash in PHC string format, compatible with the reference implementation. Parsing
+ * bounds the cost, so a corrupt row cannot exhaust memory or CPU.
  *
- * @param cost what computing it takes
+ * @param cost the Argon2 parameters
  * @param salt base64 without padding
  * @param hash base64 without padding
  */
@@ -54,7 +54,7 @@ record PhcString(Cost cost, String salt, String hash) {
         }
         var read = new PhcString(cost, match.group(4), match.group(5));
         try {
-            // A length that base64 cannot have is found here and not at each use.
+            // Detect invalid base64 here rather than on each use.
             return of(cost, read.saltBytes(), read.hashBytes());
         } catch (IllegalArgumentException e) {
             throw unreadable();

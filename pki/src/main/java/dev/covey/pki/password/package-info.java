@@ -1,4 +1,4 @@
-/** Administrators' passwords: making, judging, hashing and checking them, within bounds. */
+/** Generates, validates, hashes and verifies administrators' passwords. */
 @NullMarked
 package dev.covey.pki.password;
 

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The cluster's sealing keys, the newest first; older ones only open. Prints without the keys.
+ * The keys that encrypt secrets in the store, newest first; older keys only decrypt. {@code
+ * toString} omits the key material.
  *
  * @param keys 1-16 keys with distinct ids
  */
@@ -30,9 +31,9 @@ public record SealKeys(List<SealKey> keys) {
     }
 
     /**
-     * One AES-256 key. Prints without its bytes, and compares them in constant time.
+     * One AES-256 key, which is never printed and is compared in constant time.
      *
-     * @param id 8 hexadecimal digits, which boxes name
+     * @param id 8 hexadecimal digits, stored with each sealed secret
      */
     public record SealKey(String id, SecretKeySpec secret) {
 
@@ -59,7 +60,7 @@ public record SealKeys(List<SealKey> keys) {
         return new SealKeys(List.of(SealKey.make(random)));
     }
 
-    /** These keys behind a new one; what is sealed from now on needs the new one. */
+    /** Returns a copy with a new key in front, which seals all new secrets. */
     public SealKeys rotated(Randomness random) {
         return new SealKeys(Stream.concat(Stream.of(SealKey.make(random)), keys.stream()).toList());
     }

@@ -15,8 +15,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Seals secrets with AES-256-GCM (SP 800-38D) under random nonces: a key is good for 2^32 secrets.
- * The place a secret stands in is authenticated with it. Safe from any thread.
+ * Encrypts secrets for the store with AES-256-GCM (SP 800-38D), authenticating each secret's
+ * location as associated data. Nonces are random, so one key is safe for 2^32 secrets. Thread-safe.
  */
 public final class Sealer {
 
@@ -39,7 +39,7 @@ public final class Sealer {
     /**
      * Seals a secret.
      *
-     * @param place where it stands: the row's key and the field; opening must name the same
+     * @param place its row key and field; the same value is required to open it
      */
     public Sealed seal(String place, byte[] secret) {
         if (secret.length > MOST) {
@@ -66,9 +66,7 @@ public final class Sealer {
         return seal(place, secret.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Opens a box; one that was changed, or sealed elsewhere or with an unknown key, is refused.
-     */
+    /** Decrypts a secret; throws if it was modified, moved or sealed with an unknown key. */
     public byte[] open(String place, Sealed sealed) {
         byte[] box = decode(place, sealed);
         SealKey key = keys.named(keyId(box)).orElseThrow(() -> refused(place));
@@ -81,12 +79,12 @@ public final class Sealer {
         }
     }
 
-    /** Opens a box that holds a text. */
+    /** Decrypts a secret as UTF-8 text. */
     public String openText(String place, Sealed sealed) {
         return new String(open(place, sealed), StandardCharsets.UTF_8);
     }
 
-    /** True if a box is sealed with the newest key; else it should be opened and sealed again. */
+    /** Returns whether a secret is sealed with the newest key; if not, it should be resealed. */
     public boolean newest(String place, Sealed sealed) {
         return keyId(decode(place, sealed)).equals(keys.newest().id());
     }
@@ -125,6 +123,7 @@ public final class Sealer {
                         "seal_broken",
                         "Expected to open the secret of "
                                 + place
-                                + ", but it was changed, moved, or sealed with a key that this master does not have. Set the secret again."));
+                                + ", but it was changed, moved, or sealed with a key that this"
+                                + " master does not have. Set the secret again."));
     }
 }

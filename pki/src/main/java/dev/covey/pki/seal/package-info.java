@@ -1,6 +1,6 @@
 /**
- * Secrets in the store: sealed by a key that only masters hold, and bound to the row they stand in,
- * so that neither a copy of the database nor a row put elsewhere gives them away.
+ * Encryption at rest for secrets in the store. Only masters hold the key, and each secret is bound
+ * to its row, so copying the database or moving a row reveals nothing.
  */
 @NullMarked
 package dev.covey.pki.seal;

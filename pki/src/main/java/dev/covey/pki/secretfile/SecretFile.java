@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes and reads small files of mode 0600. A reader sees the old content or the new one, also
- * after a power cut. Writers of one process take turns; of several processes on one directory, the
- * directory's own lock must allow only one. Failures of the disk are {@link Problem.Failed}.
+ * Atomically writes and reads small files with mode 0600. Readers see the old or the new content,
+ * even after a power failure. Writes within a process are serialized; a directory lock must exclude
+ * other processes. I/O errors are thrown as {@link Problem.Failed}.
  */
 public final class SecretFile {
 
@@ -50,10 +50,10 @@ public final class SecretFile {
     }
 
     /**
-     * The file's content, or empty if there is no such file. A file that others may read is taken
-     * from them first.
+     * Returns the file's content, or empty if it does not exist. Resets looser permissions to 0600
+     * first.
      *
-     * @param most largest accepted size in bytes
+     * @param most maximum size in bytes
      */
     public static Optional<byte[]> read(Path file, int most) {
         try {
@@ -85,7 +85,10 @@ public final class SecretFile {
         }
     }
 
-    /** Makes the directory with its parents, or takes it from others if it is there: mode 0700. */
+    /**
+     * Creates the directory and its parents with mode 0700, or restricts an existing one to that
+     * mode.
+     */
     public static void ownDirectory(Path directory) {
         try {
             if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
@@ -100,9 +103,8 @@ public final class SecretFile {
         }
     }
 
-    // One at a time, so that two writers of one file do not meet in its temporary name; that name
-    // is
-    // fixed so that a crash leaves at most one remainder, which the next write removes.
+    // Synchronized because writers share the temporary file name. The name is fixed so that a
+    // crash leaves at most one stale file, which the next write removes.
     private static synchronized void replace(Path file, byte[] content) throws IOException {
         Path next = file.resolveSibling("." + file.getFileName() + ".new");
         Files.deleteIfExists(next);
@@ -126,7 +128,7 @@ public final class SecretFile {
         return parent == null ? file : parent;
     }
 
-    // A rename is lasting only when the directory is on the disk too.
+    // A rename is durable only after the directory is synced.
     private static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

@@ -1,6 +1,6 @@
 /**
- * Files that hold secrets or must never be seen half written: readable by their owner only,
- * replaced as a whole, on the disk before the call returns.
+ * Atomic, durable, owner-only files for secrets and other data that must never be read
+ * half-written.
  */
 @NullMarked
 package dev.covey.pki.secretfile;

@@ -10,9 +10,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trust manager with one rule for all the doors of JSSE. It takes every judged session out of
- * resumption: a resumed session would skip the judgement, and a removed node could come back. That
- * holds for the JDK's TLS and for Netty's BoringSSL.
+ * Base class of Covey's trust managers, which routes all JSSE overloads to one client check and one
+ * server check. It disables resumption of verified sessions, in both the JDK's TLS and Netty's
+ * BoringSSL, because resumption would let a removed node skip verification.
  */
 public abstract class ChainTrust extends X509ExtendedTrustManager {
 
@@ -23,13 +23,13 @@ public abstract class ChainTrust extends X509ExtendedTrustManager {
         System.setProperty("jdk.tls.client.enableSessionTicketExtension", "false");
     }
 
-    /** Judges a client; throws to refuse. */
+    /** Verifies a client's chain; throws to reject it. */
     protected abstract void checkClient(X509Certificate[] chain) throws CertificateException;
 
     /**
-     * Judges a server; throws to refuse.
+     * Verifies a server's chain; throws to reject it.
      *
-     * @param dialled the host name the client gave to TLS, if it gave one
+     * @param dialled the host name that the client passed to TLS, if any
      */
     protected abstract void checkServer(X509Certificate[] chain, @Nullable String dialled)
             throws CertificateException;

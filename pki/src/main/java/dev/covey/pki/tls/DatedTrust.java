@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trust at the doors for clients (HTTPS): a genuine certificate of an accepted kind whose dates
- * cover now. Nodes are judged by the policy too. As a client it accepts any master of the cluster
- * under whatever address it was dialled. Safe from any thread.
+ * The trust manager for HTTPS connections, which requires a currently valid cluster certificate of
+ * an accepted kind. Nodes must also pass the membership policy. As a client it accepts any of the
+ * cluster's masters at any address. Thread-safe.
  */
 public final class DatedTrust extends ChainTrust {
 
@@ -26,11 +26,11 @@ public final class DatedTrust extends ChainTrust {
     private final InstantSource clock;
 
     /**
-     * A trust manager for one side.
+     * Creates a trust manager for a client or server.
      *
-     * @param kinds which peers are accepted
-     * @param policy asked for nodes at every handshake
-     * @param clock cluster time, or the clock of a machine that is no member
+     * @param kinds the accepted kinds of peers
+     * @param policy consulted for nodes on every handshake
+     * @param clock cluster time, or the local clock on a machine outside the cluster
      */
     public DatedTrust(
             Supplier<Authorities> authorities,
@@ -43,7 +43,10 @@ public final class DatedTrust extends ChainTrust {
         this.clock = clock;
     }
 
-    /** For a client of a master's HTTPS port that knows the cluster's authorities. */
+    /**
+     * Creates a trust manager for clients of a master's HTTPS port that have the cluster's trust
+     * bundle.
+     */
     public static DatedTrust ofServers(Supplier<Authorities> authorities, InstantSource clock) {
         return new DatedTrust(
                 authorities,
@@ -81,7 +84,7 @@ public final class DatedTrust extends ChainTrust {
         }
     }
 
-    /** Refuses a peer whose certificate's dates do not cover now. */
+    /** Rejects a certificate that has expired or is not valid yet. */
     static void checkDates(Peer peer, Instant now) throws CertificateException {
         if (!peer.inDate(now)) {
             throw new CertificateException(

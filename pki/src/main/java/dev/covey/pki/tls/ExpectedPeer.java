@@ -2,14 +2,14 @@ package dev.covey.pki.tls;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whom a client meant to reach; takes the place of comparing host names. */
+/** Checks that a TLS client reached the intended node. Replaces host name verification. */
 @FunctionalInterface
 public interface ExpectedPeer {
 
     /**
-     * Whether this is the one.
+     * Returns whether the peer is the intended one.
      *
-     * @param dialled the host name the client gave to TLS, if it gave one
+     * @param dialled the host name that the client passed to TLS, if any
      */
     boolean is(Peer peer, @Nullable String dialled);
 

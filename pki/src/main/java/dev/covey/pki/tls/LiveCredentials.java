@@ -5,36 +5,35 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Credentials that are replaced while servers and clients use them: the next handshake presents the
- * new ones. Safe from any thread.
+ * Holds TLS credentials that can be replaced without restarting servers or clients. Thread-safe.
  */
 public final class LiveCredentials {
 
     private final AtomicReference<Held> held;
 
-    /** Starts with these. */
+    /** Creates a holder with the initial credentials. */
     public LiveCredentials(Credentials first) {
         held = new AtomicReference<>(new Held(0, first, null));
     }
 
-    /** What the next handshake presents. */
+    /** Returns the credentials for the next handshake. */
     public Credentials current() {
         return held.get().credentials;
     }
 
-    /** Replaces them. Connections that stand are not touched. */
+    /** Replaces the credentials. Established connections are unaffected. */
     public void swap(Credentials next) {
         held.updateAndGet(old -> new Held(old.number + 1, next, old.credentials));
     }
 
-    /** Names the current credentials for {@link #named}. */
+    /** Returns the current version number, for {@link #named}. */
     long number() {
         return held.get().number;
     }
 
     /**
-     * The credentials of a number, the current or the one before: TLS asks for alias, key and chain
-     * one after another, and a swap between must not mix them.
+     * Returns the current or previous credentials by version. TLS fetches alias, key and chain in
+     * separate calls, and a concurrent swap must not mix them.
      */
     @Nullable Credentials named(long number) {
         Held now = held.get();

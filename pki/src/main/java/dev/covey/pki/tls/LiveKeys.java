@@ -17,9 +17,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents live credentials, as a client or a server. A server may have a second set, issued by
- * someone else for its public host name: it is shown to all but those who ask for {@link
- * Tls#CLUSTER_NAME} by SNI (RFC 6066). Safe from any thread.
+ * A TLS key manager that always presents the latest credentials. A server may also have a public
+ * certificate, which it presents unless the client requests {@link Tls#CLUSTER_NAME} by SNI (RFC
+ * 6066). Thread-safe.
  */
 public final class LiveKeys extends X509ExtendedKeyManager {
 
@@ -29,16 +29,16 @@ public final class LiveKeys extends X509ExtendedKeyManager {
     private final LiveCredentials cluster;
     private final @Nullable LiveCredentials open;
 
-    /** Presents one set. */
+    /** Creates a key manager with only the cluster's credentials. */
     public LiveKeys(LiveCredentials cluster) {
         this(cluster, null);
     }
 
     /**
-     * Presents two sets.
+     * Creates a key manager that selects credentials by SNI.
      *
-     * @param cluster from the cluster's authority
-     * @param open from someone else, for clients that do not know the cluster; null for none
+     * @param cluster issued by the cluster's CA
+     * @param open externally issued, for other clients; null for none
      */
     public LiveKeys(LiveCredentials cluster, @Nullable LiveCredentials open) {
         this.cluster = cluster;
@@ -107,7 +107,7 @@ public final class LiveKeys extends X509ExtendedKeyManager {
                 .orElse(null);
     }
 
-    // Asked once per key type; a type that is not the key's must be answered with nothing.
+    // Called once per key type; must return null for types that do not match the key.
     private static @Nullable String alias(String prefix, LiveCredentials live, String type) {
         long number = live.number();
         Credentials found = live.named(number);

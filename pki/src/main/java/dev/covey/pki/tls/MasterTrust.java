@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A master's trust in the HTTPS port of another: a genuine server certificate of a node that is a
- * master now. As between all members, dates are not enforced: a wrong clock on either side must not
- * keep a master from passing requests on. Safe from any thread.
+ * The trust manager for one master's requests to another's HTTPS port, which requires the server
+ * certificate of a current master. Validity dates are not enforced, so clock skew cannot break
+ * request forwarding. Thread-safe.
  */
 public final class MasterTrust extends ChainTrust {
 
@@ -19,10 +19,10 @@ public final class MasterTrust extends ChainTrust {
     private final Predicate<String> masters;
 
     /**
-     * A client's trust manager.
+     * Creates a client-side trust manager. Both arguments are consulted on every handshake.
      *
-     * @param authorities the newest authorities, asked at every handshake
-     * @param masters whether a node id is that of a master now, asked at every handshake
+     * @param authorities the current trust bundle
+     * @param masters tests whether a node id belongs to a current master
      */
     public MasterTrust(Supplier<Authorities> authorities, Predicate<String> masters) {
         this.authorities = authorities;

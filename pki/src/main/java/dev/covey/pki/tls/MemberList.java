@@ -6,10 +6,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy from a list: pinned keys by node id, and the ids that may never come back. Immutable;
- * hold it in a reference and replace it when membership changes.
+ * A membership policy backed by pinned keys and a deny list of removed nodes. Immutable; replace it
+ * when membership changes.
  *
- * @param pins node id to SHA-256 of its public key, hex
+ * @param pins node id to hex SHA-256 of its public key
  * @param removed ids of removed nodes
  */
 public record MemberList(Map<String, String> pins, Set<String> removed) implements MemberPolicy {

@@ -1,42 +1,42 @@
 package dev.covey.pki.tls;
 
 /**
- * Who is a member: asked at every handshake, from the handshake's thread, so it must answer from
- * memory. It must compare the pinned key, not only the id.
+ * Decides during each TLS handshake whether a peer is a cluster member. It runs on the handshake
+ * thread, so it must answer from memory, and it must compare the pinned key as well as the id.
  */
 @FunctionalInterface
 public interface MemberPolicy {
 
-    /** Whether this peer, whose certificate is genuine, is let in. */
+    /** Decides whether to admit a peer whose certificate has been verified. */
     Verdict judge(Peer peer);
 
     /**
-     * Whether the membership itself says that this key is that node's. Then it does not matter that
-     * an authority signed its certificate which is believed no longer: it was away meanwhile.
+     * Returns whether the peer's key is pinned for its node. If so, a certificate from a retired CA
+     * is accepted: the node was offline during the rotation.
      */
     default boolean pins(Peer peer) {
         return false;
     }
 
-    /** The answer. */
+    /** The policy's decision. */
     sealed interface Verdict {}
 
-    /** Let in. */
+    /** Admits the peer. */
     record Allowed() implements Verdict {}
 
     /**
-     * Kept out.
+     * Rejects the peer.
      *
-     * @param reason for this side's log; the peer is told nothing
+     * @param reason for the local log; never sent to the peer
      */
     record Denied(String reason) implements Verdict {}
 
-    /** Let in. */
+    /** Admits the peer. */
     static Verdict allowed() {
         return new Allowed();
     }
 
-    /** Kept out. */
+    /** Rejects the peer. */
     static Verdict denied(String reason) {
         return new Denied(reason);
     }

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trust between members: a genuine node certificate, and a policy that knows the node and its key.
- * Dates are reported, never enforced, so that a cluster whose machines were all off for a month, or
- * whose clocks are wrong, comes up by itself; removal works by the policy. Safe from any thread.
+ * The trust manager for mutual TLS between nodes, which requires a node certificate and the
+ * membership policy's approval. Validity dates are reported but not enforced, so a cluster recovers
+ * from a long shutdown or wrong clocks; the policy handles revocation. Thread-safe.
  */
 public final class MemberTrust extends ChainTrust {
 
@@ -22,12 +22,12 @@ public final class MemberTrust extends ChainTrust {
     private final InstantSource clock;
 
     /**
-     * A trust manager for either side.
+     * Creates a trust manager for a client or server.
      *
-     * @param authorities the newest authorities, asked at every handshake
-     * @param policy asked at every handshake
-     * @param expected whom this side means to reach when it is the client
-     * @param clock only for reporting dates
+     * @param authorities the current trust bundle, read on every handshake
+     * @param policy consulted on every handshake
+     * @param expected the intended peer, when acting as a client
+     * @param clock used only to report invalid dates
      */
     public MemberTrust(
             Supplier<Authorities> authorities,

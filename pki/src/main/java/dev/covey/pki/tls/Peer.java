@@ -11,20 +11,20 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder of a certificate that an authority of the cluster signed.
+ * The identity of a TLS peer, taken from its cluster certificate.
  *
- * @param keyPin SHA-256 of the holder's public key, hex
- * @param from start of the certificate's dates
- * @param until end of the certificate's dates
+ * @param keyPin hex SHA-256 of its public key
+ * @param from start of the certificate's validity
+ * @param until end of the certificate's validity
  */
 public record Peer(PeerName name, String keyPin, Instant from, Instant until) {
 
-    /** What the dates say; the caller decides what it means. */
+    /** Returns whether the certificate is valid at the instant. */
     public boolean inDate(Instant now) {
         return !now.isBefore(from) && !now.isAfter(until);
     }
 
-    /** The holder of a certificate, if it names one. Says nothing about who signed it. */
+    /** Extracts the identity from a certificate, without verifying the signature. */
     static Optional<Peer> of(X509Certificate certificate) {
         return PeerName.of(certificate)
                 .map(
@@ -37,8 +37,8 @@ public record Peer(PeerName name, String keyPin, Instant from, Instant until) {
     }
 
     /**
-     * Who is at the other end of a finished handshake that one of this package's trust managers let
-     * through; empty if there is no session or the other end showed no certificate.
+     * Returns the peer of a session that one of this package's trust managers verified; empty
+     * without a session or peer certificate.
      */
     public static Optional<Peer> of(@Nullable SSLSession session) {
         if (session == null) {

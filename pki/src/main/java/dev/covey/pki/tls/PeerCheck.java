@@ -8,7 +8,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** What holds for every peer, whatever the policy: a genuine certificate of this cluster. */
+/**
+ * Verifies that a peer's certificate was issued by this cluster's CA. Shared by all trust managers.
+ */
 final class PeerCheck {
 
     static final String CLIENT = "1.3.6.1.5.5.7.3.2";
@@ -19,9 +21,8 @@ final class PeerCheck {
     private PeerCheck() {}
 
     /**
-     * The holder of a chain's first certificate, if an authority signed it for this cluster and
-     * this purpose. Dates are not looked at. The path ends at the authority: there is none in
-     * between.
+     * Returns the peer if a trusted CA signed its leaf certificate for this cluster and purpose.
+     * Does not check validity dates.
      */
     static Peer genuine(X509Certificate[] chain, Authorities authorities, String purpose)
             throws CertificateException {
@@ -50,8 +51,8 @@ final class PeerCheck {
     }
 
     /**
-     * Who the holder of a chain's first certificate says to be, whoever signed it: means nothing
-     * without a pinned key. Empty for another cluster's or one for another purpose.
+     * Returns the identity that the leaf certificate claims, unverified and meaningful only with a
+     * pinned key. Empty for another cluster or purpose.
      */
     static Optional<Peer> claimed(X509Certificate[] chain, Authorities authorities, String purpose)
             throws CertificateException {

@@ -15,9 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trust of a machine that knows a cluster only by the digest of its authority, from a join string
- * or from a person: the server must present that authority and a server's certificate signed by it,
- * or nothing is sent. Safe from any thread.
+ * The trust manager for clients that know only the digest of the cluster's CA, for example from a
+ * join string. The server must present that CA and a server certificate signed by it. Thread-safe.
  */
 public final class PinnedTrust extends ChainTrust {
 
@@ -28,16 +27,16 @@ public final class PinnedTrust extends ChainTrust {
     private final AtomicReference<@Nullable X509Certificate> seen = new AtomicReference<>();
 
     /**
-     * A trust manager for a client.
+     * Creates a client-side trust manager.
      *
-     * @param digest SHA-256 of the authority's certificate in DER, hex
+     * @param digest hex SHA-256 of the DER-encoded CA certificate
      */
     public PinnedTrust(String digest, InstantSource clock) {
         this.digest = digest;
         this.clock = clock;
     }
 
-    /** The authority, once a handshake has shown it. */
+    /** Returns the CA certificate after a successful handshake. */
     public Optional<X509Certificate> authority() {
         return Optional.ofNullable(seen.get());
     }

@@ -19,10 +19,13 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Contexts and parameters: TLS 1.3 (RFC 8446) and nothing older. */
+/**
+ * Creates SSL contexts and parameters. Connections to and within the cluster use only TLS 1.3 (RFC
+ * 8446).
+ */
 public final class Tls {
 
-    /** The one protocol, by its JSSE name. */
+    /** The JSSE name of the only enabled protocol. */
     public static final String PROTOCOL = "TLSv1.3";
 
     /**
@@ -33,15 +36,15 @@ public final class Tls {
 
     private static final int MOST_CAUSES = 16;
 
-    // Only of clients without a certificate: all others shake hands again each time.
+    // Only clients without a certificate resume sessions; all others do a full handshake.
     private static final int MOST_SESSIONS = 1024;
 
     private Tls() {}
 
     /**
-     * A context.
+     * Creates a TLS 1.3 context.
      *
-     * @param keys what this side presents; null for nothing
+     * @param keys the credentials to present; null for none
      */
     public static SSLContext context(@Nullable X509ExtendedKeyManager keys, ChainTrust trust) {
         try {
@@ -55,7 +58,7 @@ public final class Tls {
         }
     }
 
-    /** Believes chains that end in one of these, for the name that was dialled. */
+    /** Returns a standard trust manager with these trust anchors. */
     public static X509TrustManager believing(Collection<X509Certificate> authorities) {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -73,7 +76,7 @@ public final class Tls {
         }
     }
 
-    /** For clients of servers that others run, with authorities of their own. */
+    /** Creates a client context for external servers that use the given CAs. */
     public static SSLContext outside(Collection<X509Certificate> authorities) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -84,26 +87,32 @@ public final class Tls {
         }
     }
 
-    /** For servers whose clients must show a certificate. */
+    /** Returns server parameters that require a client certificate. */
     public static SSLParameters memberServer() {
         SSLParameters parameters = parameters();
         parameters.setNeedClientAuth(true);
         return parameters;
     }
 
-    /** For servers whose clients may show a certificate; a bad one is refused all the same. */
+    /**
+     * Returns server parameters with an optional client certificate; an invalid one is still
+     * rejected.
+     */
     public static SSLParameters openServer() {
         SSLParameters parameters = parameters();
         parameters.setWantClientAuth(true);
         return parameters;
     }
 
-    /** For clients of members. */
+    /** Returns client parameters for connections between nodes. */
     public static SSLParameters memberClient() {
         return parameters();
     }
 
-    /** For clients of a master's HTTPS port that know the cluster's authority. */
+    /**
+     * Returns client parameters that request the cluster's own certificate from a master's HTTPS
+     * port.
+     */
     public static SSLParameters clusterClient() {
         SSLParameters parameters = parameters();
         parameters.setServerNames(List.of(new SNIHostName(CLUSTER_NAME)));

@@ -1,22 +1,22 @@
 package dev.covey.pki.tls;
 
 /**
- * What handshakes tell to whoever raises alarms. Called from handshake threads; anyone who can
- * reach a port can cause {@link #refused}, so receivers must bound what they keep.
+ * Receives notable TLS handshake outcomes, for logs and alarms. Called on handshake threads. Anyone
+ * who can reach a port can trigger {@link #refused}, so implementations must bound their memory.
  */
 public interface TrustEvents {
 
-    /** A member was let in although its certificate's dates do not cover this clock's time. */
+    /** Called when a member is admitted with a certificate that is expired or not yet valid. */
     void outOfDate(Peer peer);
 
     /**
-     * Someone was kept out.
+     * Called when a peer is rejected.
      *
-     * @param why one sentence; holds nothing secret, and no more than a node id of the peer's own
+     * @param why one sentence without secrets; the only peer-supplied text in it is a node id
      */
     void refused(String why);
 
-    /** Nobody listens. */
+    /** Returns a listener that ignores all events. */
     static TrustEvents none() {
         return new TrustEvents() {
             @Override

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
-/** Makes tokens and tells their forms. All are safe in URLs, headers and cookies as they are. */
+/**
+ * Generates API, session and subscription tokens and checks their format. All are safe in URLs,
+ * headers and cookies without escaping.
+ */
 public final class Tokens {
 
     private static final String API_PREFIX = "covey_";
@@ -19,14 +22,14 @@ public final class Tokens {
 
     private final Randomness random;
 
-    /** Makes tokens from this randomness. */
+    /** Creates a generator that uses the given random source. */
     public Tokens(Randomness random) {
         this.random = random;
     }
 
     /**
-     * An API token: {@code covey_}, 190 random bits, and a checksum by which scanners for leaked
-     * secrets and typing errors can tell it without asking anyone.
+     * Generates an API token: {@code covey_}, 190 random bits and a checksum for detecting leaks
+     * and typos offline.
      */
     public String api() {
         String secret = text(API_CHARACTERS);
@@ -62,7 +65,7 @@ public final class Tokens {
         return SUBSCRIPTION.matcher(text).matches();
     }
 
-    /** What is stored in place of a token: SHA-256, 64 hexadecimal digits. */
+    /** Returns the hash to store instead of the token: SHA-256, 64 hexadecimal digits. */
     public static String hash(String token) {
         return Digest.hex(token);
     }

@@ -1,6 +1,6 @@
 /**
- * Unguessable texts that stand for someone: API tokens, sessions, subscription links. Only their
- * hashes are stored; they carry so many random bits that a plain SHA-256 suffices.
+ * Bearer tokens for the API, sessions and subscription links. They are looked up by hash and have
+ * enough entropy for plain SHA-256.
  */
 @NullMarked
 package dev.covey.pki.token;

@@ -58,7 +58,9 @@ public final class KeyWrap {
         }
     }
 
-    /** Decrypts a box; one that was changed, or made for another key or purpose, is refused. */
+    /**
+     * Decrypts a wrapped secret; throws if it was modified or wrapped for another key or purpose.
+     */
     public static byte[] unwrap(byte[] box, P256Key recipient, String purpose) {
         if (box.length < HEAD_BYTES + TAG_BYTES
                 || box.length > HEAD_BYTES + TAG_BYTES + MOST

@@ -1,6 +1,6 @@
 /**
- * Secrets for one recipient: encrypted to the public key of a node, so that the cluster's own keys
- * travel and lie on disk only in a form that one machine can open.
+ * Key wrapping: encrypts the cluster's keys to one node's public key, for transfer and storage on
+ * disk.
  */
 @NullMarked
 package dev.covey.pki.wrap;

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The authorities a node believes: one, or several while the cluster changes its own.
+ * The CA certificates that a node trusts: one, or several during a CA rotation.
  *
- * @param certificates self-signed authorities, 1-8; the first issues
+ * @param certificates self-signed CA certificates, 1-8; the first is the current issuer
  */
 public record Authorities(List<X509Certificate> certificates) {
 
-    /** The most that are believed at once. */
+    /** Maximum number of trusted CAs. */
     public static final int MOST = 8;
 
     private static final int KEY_CERT_SIGN = 5;
@@ -36,7 +36,7 @@ public record Authorities(List<X509Certificate> certificates) {
         }
     }
 
-    /** A single authority. */
+    /** Creates a bundle with a single CA. */
     public static Authorities of(X509Certificate certificate) {
         return new Authorities(List.of(certificate));
     }
@@ -56,25 +56,25 @@ public record Authorities(List<X509Certificate> certificates) {
         return certificate.getBasicConstraints() >= 0 && usage != null && usage[KEY_CERT_SIGN];
     }
 
-    /** The authority that issues. */
+    /** Returns the issuing CA. */
     public X509Certificate current() {
         return certificates.getFirst();
     }
 
-    /** The cluster whose authorities these are; empty for authorities of someone else. */
+    /** Returns the id of the CAs' cluster; empty for external CAs. */
     public Optional<String> clusterId() {
         return PeerName.of(current()).map(PeerName::clusterId);
     }
 
-    /** The authority that signed a certificate, if it is one of these. Dates are not looked at. */
+    /** Returns the trusted CA that signed a certificate. Does not check validity dates. */
     public Optional<X509Certificate> signerOf(X509Certificate certificate) {
         return certificates.stream().filter(each -> signed(certificate, each)).findFirst();
     }
 
     /**
-     * The authority that signed the first certificate of a chain: one of these, or one for which
-     * they vouch by another certificate there, directly or one after the other. So whoever was away
-     * while the cluster changed its authority recognises it. Dates are not looked at.
+     * Returns the CA that signed the chain's leaf, if it is trusted directly or through
+     * cross-signed certificates in the chain. This lets a node that missed CA rotations accept the
+     * new CA. Does not check validity dates.
      */
     public Optional<X509Certificate> signerOf(List<X509Certificate> chain) {
         X509Certificate first = chain.getFirst();
@@ -95,14 +95,14 @@ public record Authorities(List<X509Certificate> certificates) {
         return believed.stream().filter(each -> signed(first, each)).findFirst();
     }
 
-    /** The authority with a fingerprint (see {@link Fingerprint}). */
+    /** Returns the CA with the given {@link Fingerprint}. */
     public Optional<X509Certificate> withDigest(String digest) {
         return certificates.stream()
                 .filter(each -> Digest.same(Fingerprint.of(each), digest))
                 .findFirst();
     }
 
-    /** These and one more, believed but not issuing. */
+    /** Returns a copy that also trusts the given CA, without making it the issuer. */
     public Authorities with(X509Certificate another) {
         return certificates.contains(another)
                 ? this
@@ -110,13 +110,13 @@ public record Authorities(List<X509Certificate> certificates) {
                         Stream.concat(certificates.stream(), Stream.of(another)).toList());
     }
 
-    /** The same authorities, with this one issuing. */
+    /** Returns a copy with the given CA as the issuer. */
     public Authorities issuing(X509Certificate first) {
         Stream<X509Certificate> others = certificates.stream().filter(c -> !c.equals(first));
         return new Authorities(Stream.concat(Stream.of(first), others).toList());
     }
 
-    /** These without one; the last cannot be taken away. */
+    /** Returns a copy without the given CA, which must not be the last one. */
     public Authorities without(X509Certificate one) {
         return new Authorities(certificates.stream().filter(c -> !c.equals(one)).toList());
     }
@@ -144,7 +144,7 @@ public record Authorities(List<X509Certificate> certificates) {
         return message;
     }
 
-    /** All of them as PEM. */
+    /** Returns all certificates as PEM. */
     public String pem() {
         return Pem.text(certificates);
     }

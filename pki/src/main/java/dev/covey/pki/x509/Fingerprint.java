@@ -12,19 +12,19 @@ public final class Fingerprint {
 
     private Fingerprint() {}
 
-    /** Of a key's SubjectPublicKeyInfo. */
+    /** Returns the fingerprint of a key's SubjectPublicKeyInfo. */
     public static String ofKey(PublicKey key) {
         return Digest.hex(key.getEncoded());
     }
 
-    /** Of a certificate's DER encoding. */
+    /** Returns the fingerprint of a certificate's DER encoding. */
     public static String of(X509Certificate certificate) {
         return Digest.hex(der(certificate));
     }
 
     /**
-     * The first 80 bits of a key's fingerprint in groups of four digits, such as {@code 3f2a 91c0
-     * 77de 05b4 e812}: what two people compare on two screens.
+     * Formats the first 80 bits of a fingerprint for visual comparison, such as {@code 3f2a 91c0
+     * 77de 05b4 e812}.
      */
     public static String brief(String pin) {
         return String.join(" ", pin.substring(0, BRIEF).split("(?<=\\G.{4})"));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** For which hosts a certificate is (RFC 9525). */
+/** Lists and matches the hosts for which a certificate is valid (RFC 9525). */
 public final class HostNames {
 
     /** Kinds of names in a certificate (RFC 5280, section 4.2.1.6). */
@@ -18,7 +18,7 @@ public final class HostNames {
 
     private HostNames() {}
 
-    /** Its DNS names and IP addresses, in lower case. */
+    /** Returns the certificate's DNS names and IP addresses, in lowercase. */
     public static List<String> of(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
@@ -34,12 +34,12 @@ public final class HostNames {
                 : Stream.of();
     }
 
-    /** Whether clients that dial an address take it for that. */
+    /** Returns whether the certificate is valid for a host name or IP address. */
     public static boolean cover(X509Certificate certificate, String address) {
         return of(certificate).stream().anyMatch(name -> covers(name, address));
     }
 
-    /** A star stands for the whole first label. */
+    /** A wildcard matches exactly the first label. */
     private static boolean covers(String name, String address) {
         if (IpAddress.is(address)) {
             return IpAddress.is(name)

@@ -4,7 +4,7 @@ import dev.covey.model.Check;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** IP addresses in writing. Never asks a name server. */
+/** Parses IP address literals without DNS lookups. */
 public final class IpAddress {
 
     private static final Pattern V4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
@@ -22,7 +22,7 @@ public final class IpAddress {
         }
     }
 
-    /** Reads an address; anything else is refused naming the field. */
+    /** Parses an address, reporting errors for the given field. */
     public static InetAddress read(String field, String text) {
         Check.that(is(text), field, "an IPv4 or IPv6 address", text);
         return InetAddress.ofLiteral(text);

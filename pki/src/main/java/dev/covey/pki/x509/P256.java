@@ -16,7 +16,7 @@ import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
-/** The curve, and public keys as points on it. A point off the curve never becomes a key. */
+/** Encodes and decodes public keys on the NIST P-256 curve, rejecting points that are not on it. */
 public final class P256 {
 
     /** The JDK's name of the curve. */
@@ -31,7 +31,7 @@ public final class P256 {
 
     private P256() {}
 
-    /** The number of points. */
+    /** Returns the order of the curve's group. */
     static BigInteger order() {
         return SPEC.getOrder();
     }
@@ -45,7 +45,7 @@ public final class P256 {
                 && given.getGenerator().equals(SPEC.getGenerator());
     }
 
-    /** The public half of a private number. */
+    /** Derives the public key from a private scalar. */
     static ECPublicKey publicOf(BigInteger s) {
         return key(new FixedPointCombMultiplier().multiply(CURVE.getG(), s).normalize());
     }

@@ -14,10 +14,10 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 
 /**
- * An ECDSA and ECDH key on NIST P-256 (FIPS 186-5). Prints without the private half.
+ * An ECDSA and ECDH key pair on NIST P-256 (FIPS 186-5). {@code toString} omits the private key.
  *
- * @param privateKey never leaves the machine it was made on
- * @param publicKey its public half
+ * @param privateKey a node's private key never leaves its machine
+ * @param publicKey the matching public key
  */
 public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
 
@@ -65,7 +65,7 @@ public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
         return Pem.text(Pem.PRIVATE_KEY, encoded());
     }
 
-    /** SHA-256 of the public key as 64 hexadecimal digits: what membership pins. */
+    /** Returns the key pin: SHA-256 of the public key, 64 hexadecimal digits. */
     public String pin() {
         return Fingerprint.ofKey(publicKey);
     }

@@ -12,12 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whose certificate it is: the URI {@code covey://CLUSTER_ID/KIND/ID} among its subject alternative
- * names (RFC 5280 4.2.1.6). Host names and addresses in a certificate are never an identity here.
+ * The identity in a cluster certificate: the subject alternative name {@code
+ * covey://CLUSTER_ID/KIND/ID} (RFC 5280 4.2.1.6). Host names and addresses never serve as
+ * identities.
  *
  * @param clusterId the cluster's id
- * @param kind what the holder may act as
- * @param id the node's id; for a reader or client its name
+ * @param kind the holder's role
+ * @param id the node's id, or the name of a reader or client
  */
 public record PeerName(String clusterId, Kind kind, String id) {
 
@@ -70,7 +71,7 @@ public record PeerName(String clusterId, Kind kind, String id) {
         return "covey://" + clusterId + "/" + kind.word() + "/" + id;
     }
 
-    /** The one such URI of a certificate; empty if it has none, several, or a mutilated one. */
+    /** Returns a certificate's identity; empty if the URI is missing, ambiguous or malformed. */
     public static Optional<PeerName> of(X509Certificate certificate) {
         List<String> uris = uris(certificate);
         if (uris.size() != 1) {

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** PEM texts (RFC 7468) and certificates. Everything read is bounded. */
+/** Reads and writes PEM (RFC 7468) blocks and certificates, with limits on input size. */
 public final class Pem {
 
     /** The label of a PKCS#8 private key. */

@@ -1,6 +1,6 @@
 /**
- * Certificates and keys as values: reading and writing them (PEM, DER), whose they are, and which
- * authority signed them. Nothing here judges dates or membership.
+ * Encodes and parses certificates and keys (PEM, DER) and determines their subject and issuer.
+ * Validity dates and membership are checked elsewhere.
  */
 @NullMarked
 package dev.covey.pki.x509;

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A directory of files whose names are the SHA-256 of their content. What is still arriving lies
- * beside them and goes on where it ended, also after a restart. Nothing stands under its name that
- * was not verified. Safe from any thread; blocks for the disk.
+ * A content-addressed directory for large files such as images, named by SHA-256. Partial transfers
+ * are resumable, even after a restart, and a file gets its final name only after verification.
+ * Thread-safe; blocks on disk I/O.
  */
 public final class Blobs {
 
@@ -31,33 +31,33 @@ public final class Blobs {
     private final Path directory;
     private final Map<String, Part> parts = new HashMap<>();
 
-    /** What of a part was digested so far. */
+    /** The running digest and length of a partial file. */
     private record Part(MessageDigest digest, long length) {}
 
-    /** A directory that need not exist yet. */
+    /** Creates a store in a directory that need not exist yet. */
     public Blobs(Path directory) {
         this.directory = directory;
     }
 
-    /** The file of a content that is here as a whole. */
+    /** Returns a blob's file if it is complete. */
     public Optional<Path> find(String digest) {
         return Optional.of(directory.resolve(digest)).filter(Files::exists);
     }
 
-    /** How much of a content is here, in bytes. */
+    /** Returns how many bytes of a blob have been received. */
     public synchronized long arrived(String digest) throws IOException {
         Path whole = directory.resolve(digest);
         return Files.exists(whole) ? Files.size(whole) : part(digest).length();
     }
 
     /**
-     * Adds what follows. What is here already is passed over, so repeating a call does no harm.
+     * Appends a chunk, skipping bytes already received, so retries are safe.
      *
-     * @param total the length of the whole
-     * @param offset where the content belongs
-     * @return how much is here now; the total if all is, verified
-     * @throws IOException if something is missing before it, or the whole is not what its digest
-     *     says, in which case all of it must come again
+     * @param total the blob's full size
+     * @param offset the chunk's position
+     * @return the bytes received so far; the total once complete and verified
+     * @throws IOException if the chunk leaves a gap, or if the digest does not match, in which case
+     *     the transfer must restart
      */
     public synchronized long append(String digest, long total, long offset, ByteBuffer content)
             throws IOException {
@@ -142,7 +142,7 @@ public final class Blobs {
         }
     }
 
-    /** Deletes all others. */
+    /** Deletes every blob except the given ones. */
     public synchronized void keepOnly(Set<String> digests) throws IOException {
         for (Path file : all()) {
             String name = String.valueOf(file.getFileName());

@@ -1,4 +1,4 @@
-/** Large contents, known by their digest, on this machine's disk. */
+/** Content-addressed storage of large files, such as images, on the local disk. */
 @NullMarked
 package dev.covey.runtime.blob;
 

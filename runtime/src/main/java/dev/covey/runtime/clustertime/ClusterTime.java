@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Cluster time as one master knows it. Safe for use by many threads. */
+/**
+ * Provides cluster time on a master: a wall clock that never goes backwards and ignores implausible
+ * jumps. Thread-safe.
+ */
 public final class ClusterTime {
     /** The row that carries the last reading. */
     public static final String ROW = "t/now";
@@ -23,10 +26,10 @@ public final class ClusterTime {
     private static final Duration READING_LASTS = Duration.ofSeconds(60);
     private static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** What another master's wall clock showed at a moment of our monotonic clock. */
+    /** Another master's wall clock time, with the local monotonic time at which it was received. */
     private record Reading(Instant wall, long nanos) {}
 
-    /** How the row is written. */
+    /** The stored form of the row. */
     private record Now(long millis) {}
 
     private final Clock clock;
@@ -42,7 +45,10 @@ public final class ClusterTime {
     private boolean settling;
     private @Nullable Jump jump;
 
-    /** Follows a clock; until {@link #begin} it does so without judging it. */
+    /**
+     * Creates a cluster clock that starts at the local wall clock time, until {@link #begin} is
+     * called.
+     */
     public ClusterTime(Clock clock) {
         this.clock = clock;
         this.anchorNanos = clock.nanos();
@@ -53,9 +59,9 @@ public final class ClusterTime {
     }
 
     /**
-     * Begins a reign: goes on from what the row says.
+     * Starts a leader term, continuing from the stored time.
      *
-     * @param othersExpected whether there are other masters whose clocks can be asked
+     * @param othersExpected whether there are other masters to compare clocks with
      */
     public synchronized void begin(View view, boolean othersExpected) {
         long nanos = clock.nanos();
@@ -73,19 +79,19 @@ public final class ClusterTime {
         this.lastNanos = nanos;
     }
 
-    /** The monotonic clock at this very moment. */
+    /** Returns the current monotonic time. */
     public long nanos() {
         return clock.nanos();
     }
 
-    /** The reading that a view carries, if there is one. */
+    /** Returns the cluster time stored in a view, if any. */
     public static Optional<Instant> read(View view) {
         return view.get(ROW)
                 .map(Row::value)
                 .map(v -> Instant.ofEpochMilli(Json.read(v, Now.class).millis()));
     }
 
-    /** Now; never earlier than any answer before. */
+    /** Returns the current cluster time, which never decreases. */
     public synchronized Instant now() {
         long nanos = clock.nanos();
         Instant wall = clock.instant();
@@ -101,7 +107,7 @@ public final class ClusterTime {
         return advance(distrust.isEmpty() ? wall : kept, nanos);
     }
 
-    /** Where the target lies behind, time goes on at half its speed until it is caught up with. */
+    /** Advances to the target, or runs at half speed until a target in the past catches up. */
     private Instant advance(Instant target, long nanos) {
         Instant slow = last.plusNanos((nanos - lastNanos) / 2);
         last = target.isBefore(slow) ? slow : target;
@@ -132,8 +138,8 @@ public final class ClusterTime {
     }
 
     /**
-     * Nobody can tell a clock that stepped from a cluster that stood still. So a clock that is
-     * ahead of the last recorded time is believed, after other masters had time to object.
+     * A forward clock jump is indistinguishable from downtime, so a clock ahead of the stored time
+     * is trusted after the other masters have had time to report theirs.
      */
     private Optional<String> distrustAtStart(
             Instant wall, Instant kept, Duration step, long nanos) {
@@ -153,7 +159,9 @@ public final class ClusterTime {
         return nanos - begun >= GRACE.toNanos();
     }
 
-    /** How far away so many others are that together with this one they are the majority. */
+    /**
+     * Returns the smallest clock difference within which this master and others form a majority.
+     */
     private Duration apart(Instant wall, long nanos) {
         List<Duration> sorted =
                 others.values().stream()
@@ -164,27 +172,27 @@ public final class ClusterTime {
         return sorted.get((sorted.size() - 1) / 2);
     }
 
-    /** Takes note of what another master's wall clock shows at this moment. */
+    /** Records another master's current wall clock time. */
     public synchronized void heard(String master, Instant wall) {
         others.put(master, new Reading(wall, clock.nanos()));
     }
 
     /**
-     * Whether a reign has begun and no other master's clock is known yet, as of the last {@link
-     * #now}: where nothing was recorded for long, cluster time is behind until one is.
+     * Returns whether, as of the last {@link #now}, a new leader term is still waiting for another
+     * master's clock. Cluster time may lag until then.
      */
     public synchronized boolean settling() {
         return settling;
     }
 
-    /** The step that is not followed, as of the last {@link #now}; none while it settles. */
+    /** Returns the clock jump being ignored as of the last {@link #now}; empty while settling. */
     public synchronized Optional<Jump> jump() {
         return Optional.ofNullable(jump);
     }
 
     /**
-     * An administrator says that this wall clock is right: it is followed from now on, and the
-     * other masters' clocks are not asked until they agree with it.
+     * Accepts the local wall clock on an administrator's request. Other masters' clocks are ignored
+     * until they agree with it.
      */
     public synchronized void confirm() {
         anchor = clock.instant();
@@ -194,7 +202,7 @@ public final class ClusterTime {
         jump = null;
     }
 
-    /** The change that carries a reading. */
+    /** Returns the change that stores a cluster time. */
     public static Change row(Instant time) {
         return new Change.Put(ROW, Json.bytes(new Now(time.toEpochMilli())));
     }

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The active master's wall clock is not followed.
+ * A jump of the active master's wall clock that cluster time ignores.
  *
- * @param wall what the wall clock shows
- * @param kept cluster time, carried on by the monotonic clock
- * @param why one sentence
+ * @param wall the wall clock time
+ * @param kept cluster time, advanced by the monotonic clock
+ * @param why the reason, in one sentence
  */
 public record Jump(Instant wall, Instant kept, String why) {
     /** How far the wall clock is ahead of cluster time; negative if it is behind. */

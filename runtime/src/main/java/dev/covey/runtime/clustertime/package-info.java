@@ -1,15 +1,14 @@
 /**
- * Cluster time: the wall clock of the active master, replicated and never going backwards. It is
- * the only judge of dates; leases and timeouts go by the monotonic clock.
+ * Cluster time: the active master's wall clock, replicated and never going backwards. All dates are
+ * compared with it; leases and timeouts use the monotonic clock.
  *
- * <p>Its last reading is carried in a row by the commits that depend on it, so an idle cluster
- * writes nothing, and a successor starts no earlier than what was decided before it.
+ * <p>Commits that depend on the time also store it, so an idle cluster writes nothing and a new
+ * leader never starts earlier than a past decision.
  *
- * <p>A wall clock may step at any moment. It is followed while it agrees within 60 seconds with the
- * other masters; on a master without others, while it steps by no more than an hour. Otherwise time
- * goes on by the monotonic clock, the step is shown as a {@link
- * dev.covey.runtime.clustertime.Jump}, and nothing expires by it until an administrator confirms it
- * or the clock comes back.
+ * <p>The wall clock is followed while it is within 60 seconds of the other masters or, on a single
+ * master, jumps by at most an hour. Otherwise time advances by the monotonic clock and a {@link
+ * dev.covey.runtime.clustertime.Jump} is reported, until an administrator confirms it or the clock
+ * is corrected.
  */
 @NullMarked
 package dev.covey.runtime.clustertime;

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A plan on its way into the store.
+ * A controller's plan that is waiting to be committed.
  *
- * @param news what it deals with
- * @param time cluster time when it was made
+ * @param news the effect updates that it handles
+ * @param time cluster time when it was planned
  */
 record Attempt(Work work, Plan plan, List<News> news, Instant time) {}

@@ -6,32 +6,32 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Compares what should be with what is and says what to change. Called by one thread at a time;
- * keeps no state between calls that a decision depends on.
+ * Reconciles desired and observed state by returning plans for the {@link Engine} to commit. Called
+ * by one thread at a time; decisions must not depend on state kept between calls.
  */
 public interface Controller {
-    /** A short word, unique among controllers: it names the actor in the log. */
+    /** Returns a short, unique name for logs. */
     String name();
 
-    /** Prefixes of the rows whose changes it wants to see. */
+    /** Returns the prefixes of the rows that it watches. */
     Set<String> inputs();
 
-    /** The rows that it alone writes. */
+    /** Returns the rows that only this controller writes. */
     Set<Output> outputs();
 
-    /** All keys it looks after: taken up at the start of a reign and in each sweep. */
+    /** Returns all keys to reconcile at the start of a leader term and on each periodic resync. */
     Collection<String> keys(View view);
 
     /**
-     * The keys that a change of one of its inputs makes dirty. Too many do no harm.
+     * Returns the keys to reconcile after a watched row changes. Extra keys are harmless.
      *
-     * @param view at or after the change, to find what refers to what changed
+     * @param view at or after the change, for finding dependents
      */
     Collection<String> touched(RowChange change, View view);
 
     /**
-     * Judges one key. Must give the same plan for the same situation, and an empty plan when what
-     * is, is as it should be. What it throws is logged, and the key is looked at again later.
+     * Reconciles one key. Must be deterministic, and return an empty plan if nothing needs to
+     * change. Exceptions are logged and the key is retried later.
      */
     Plan reconcile(String key, Situation situation);
 }

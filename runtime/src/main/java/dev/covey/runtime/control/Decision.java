@@ -3,9 +3,9 @@ package dev.covey.runtime.control;
 import java.time.Instant;
 
 /**
- * One line of the journal of an engine: a plan that was committed.
+ * An entry in the controller engine's journal of committed plans.
  *
  * @param time cluster time
- * @param revision of the store after it
+ * @param revision the store revision after the commit
  */
 public record Decision(Instant time, long revision, String controller, String key, String why) {}

@@ -1,19 +1,19 @@
 package dev.covey.runtime.control;
 
 /**
- * Something to be done outside the store: a program started elsewhere, a membership change, a call
- * to a cloud. A value; an {@link Effector} carries it out.
+ * Describes a side effect that a controller requests outside the store, such as a remote command,
+ * membership change or cloud call. An {@link Effector} executes it.
  */
 public interface Effect {
     /**
-     * What it is, with the attempt: while one with this id is under way, or has ended and its news
-     * is not yet dealt with, it is not started again.
+     * Returns an id that includes the attempt. The same id is not started again until its result
+     * has been handled.
      */
     String id();
 
     /**
-     * The key of the row that stands for it. It must have been written in this reign, so that a
-     * successor knows what may have been done, and a predecessor's attempt is told apart.
+     * Returns the key of the row that records the effect. It must have been written in this leader
+     * term, so that later leaders know what may have run and can tell attempts apart.
      */
     String row();
 }

@@ -7,19 +7,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Carries out effects. What it does must be idempotent or conditional, because the next leader may
- * repeat it.
+ * Executes the effects that controllers request. The work must be idempotent or conditional,
+ * because the next leader may repeat it.
  */
 @FunctionalInterface
 public interface Effector {
     /**
-     * Starts an effect; does not block.
+     * Starts an effect without blocking.
      *
-     * @return what came of it, in a few words; a {@link ProblemException} for a refusal
+     * @return a short result, or a {@link ProblemException} on failure
      */
     CompletionStage<String> start(Effect effect, Scope scope);
 
-    /** An effector that does its work on threads of its own and may block them. */
+    /** Returns an executor that runs blocking work on the given threads. */
     static Effector blocking(Executor threads, Blocking work) {
         return (effect, scope) -> {
             CompletableFuture<String> end = new CompletableFuture<>();
@@ -42,13 +42,13 @@ public interface Effector {
     @FunctionalInterface
     interface Blocking {
         /**
-         * Does it and says what came of it. Must call {@link Scope#confirmNow()} before each step
-         * that others can see.
+         * Executes the effect and returns its result. Must call {@link Scope#confirmNow()} before
+         * each externally visible step.
          */
         String carryOut(Effect effect, Scope scope) throws Exception;
     }
 
-    /** What a failure is called. */
+    /** Converts an effect's exception to a problem. */
     static Problem problem(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null

@@ -9,7 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The effects that an engine has started and whose end is not yet dealt with. For one thread. */
+/**
+ * Tracks the effects that the engine has started until their results are handled. Not thread-safe.
+ */
 final class EffectsUnderWay {
     private static final Logger LOG = LoggerFactory.getLogger(EffectsUnderWay.class);
     private static final int MOST = 64;
@@ -21,7 +23,7 @@ final class EffectsUnderWay {
     private final BooleanSupplier over;
     private final Set<String> ids = new HashSet<>();
 
-    /** A reign that began at a revision of the store. */
+    /** Creates a tracker for the leader term that started at revision {@code begun}. */
     EffectsUnderWay(
             Epoch epoch, Engine.Ports ports, long begun, Inbox inbox, BooleanSupplier over) {
         this.epoch = epoch;
@@ -32,9 +34,9 @@ final class EffectsUnderWay {
     }
 
     /**
-     * Starts an effect unless it is under way.
+     * Starts an effect unless it is already running.
      *
-     * @return false if too many are under way: ask again later
+     * @return false if too many are running; retry later
      */
     boolean start(Effect effect, Work work) {
         if (ids.contains(effect.id())) {
@@ -79,7 +81,7 @@ final class EffectsUnderWay {
                 : new News.Failed(effect, Effector.problem(failure));
     }
 
-    /** Its end was made part of a committed plan: from now on it may be started again. */
+    /** Forgets effects whose results a committed plan has handled, so that they can start again. */
     void dealtWith(List<News> news) {
         for (News one : news) {
             if (!(one instanceof News.Progress)) {

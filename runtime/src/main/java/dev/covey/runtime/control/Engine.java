@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs controllers for one reign. A step machine: {@link #step} is called by one thread at a time,
- * takes what has come in, lets controllers judge what is dirty, and starts commits and effects
- * without waiting for them. All else may be called from any thread.
+ * Runs the controllers on the active master for one leader term. Each {@link #step} drains the
+ * inbox, reconciles dirty keys and starts commits and effects without waiting for them. Only one
+ * thread at a time may call it; the other methods are thread-safe.
  */
 public final class Engine implements Loop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
@@ -45,9 +45,9 @@ public final class Engine implements Loop.Step {
     private static final int LONGEST_REASON = 200;
 
     /**
-     * What an engine works with.
+     * The engine's dependencies.
      *
-     * @param decoded what was decoded of the store, by whomever
+     * @param decoded the shared cache of decoded resources
      */
     public record Ports(
             Store store, Decoded decoded, ClusterTime time, Ids ids, Effector effector) {}
@@ -68,11 +68,11 @@ public final class Engine implements Loop.Step {
     private volatile boolean over;
 
     /**
-     * Makes an engine for one reign; {@link #start} sets it to work.
+     * Creates an engine for one leader term; call {@link #start} to run it.
      *
-     * @param epoch of the claim that this member's store has applied
-     * @param wake called from any thread when a step would find something to do
-     * @param journal is told of each committed plan
+     * @param epoch the epoch of this master's applied claim
+     * @param wake called from any thread when there is work for a step
+     * @param journal receives each committed plan
      */
     public Engine(
             Epoch epoch,
@@ -90,7 +90,7 @@ public final class Engine implements Loop.Step {
                         epoch, ports, ports.store().view().revision(), inbox, () -> over);
     }
 
-    /** Begins to watch the store; every key of every controller is looked at once. */
+    /** Starts watching the store and schedules every controller's keys for reconciliation. */
     public Engine start() {
         watchFrom(ports.store().view());
         inbox.wake();
@@ -105,17 +105,20 @@ public final class Engine implements Loop.Step {
         sweepAt = Long.MIN_VALUE;
     }
 
-    /** Makes a key dirty for a reason that is not in the store, such as a node that fell silent. */
+    /** Requeues a key for a reason outside the store, such as a missed heartbeat. */
     public void nudge(String controller, String key) {
         inbox.add(new Note.Nudged(controller, key));
     }
 
-    /** Whether this engine has stopped for good. */
+    /** Returns whether the engine has stopped permanently. */
     public boolean isOver() {
         return over;
     }
 
-    /** Stops it for good. Effects under way are told so; commits under way may still succeed. */
+    /**
+     * Stops the engine permanently. Running effects are signalled; pending commits may still
+     * succeed.
+     */
     public void stop() {
         over = true;
         inbox.wake();
@@ -210,7 +213,9 @@ public final class Engine implements Loop.Step {
         return more ? Duration.ZERO : wait.compareTo(IDLE) < 0 ? wait : IDLE;
     }
 
-    /** Timers run by the monotonic clock: when cluster time is ahead of it, dates may be due. */
+    /**
+     * Resyncs all keys after cluster time jumps forward, because monotonic timers miss such a jump.
+     */
     private void sweepIfTimeStepped(Instant time, long nanos) {
         boolean stepped =
                 timed != null && time.isAfter(timed.plusNanos(nanos - timedAt).plus(MOST_DRIFT));
@@ -269,7 +274,10 @@ public final class Engine implements Loop.Step {
                                                         : new Outcome.Unknown(Optional.empty()))));
     }
 
-    /** Otherwise the same plan could be committed twice after an unknown outcome. */
+    /**
+     * Requires a condition on a changed row, so that a plan cannot commit twice after an unknown
+     * outcome.
+     */
     private static void checkAsserted(Plan plan, List<Condition> conditions) {
         boolean undoes =
                 plan.changes().stream()
@@ -338,7 +346,10 @@ public final class Engine implements Loop.Step {
                         attempt.plan().why()));
     }
 
-    /** A plan is in force: what it was told is dealt with, what it wants may start. */
+    /**
+     * Completes a committed or changeless plan: marks its effect updates as handled and starts its
+     * effects.
+     */
     private void settled(Attempt attempt, long nanos) {
         Work work = attempt.work();
         work.failures = 0;

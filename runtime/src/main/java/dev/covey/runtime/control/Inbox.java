@@ -5,9 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * What waits for an engine's next step. Bounded: beyond the bound changes of the store, nudges and
- * lines of progress are dropped, and the engine lists everything again. Safe for use by many
- * threads.
+ * The bounded, thread-safe message queue of the controller engine. On overflow it drops watch
+ * events, requeue requests and progress lines, and the engine resyncs all keys.
  */
 final class Inbox {
     private static final int MOST = 10_000;
@@ -31,7 +30,7 @@ final class Inbox {
         wake.run();
     }
 
-    /** Commits and ends of effects come once only, and their number is bounded elsewhere. */
+    /** Commit and effect results must never be dropped; their number is bounded elsewhere. */
     private static boolean canBeMadeUp(Note note) {
         return switch (note) {
             case Note.Watched _, Note.Nudged _ -> true;
@@ -59,12 +58,12 @@ final class Inbox {
         }
     }
 
-    /** Whether something was dropped since the last time this was asked. */
+    /** Returns whether a message was dropped since the last call. */
     boolean overflowed() {
         if (!overflowed) {
             return false;
         }
-        // Cleared only once seen: what is dropped from now on is noticed the next time.
+        // Clear the flag only after reading it, so the next call notices later drops.
         overflowed = false;
         return true;
     }

@@ -2,17 +2,20 @@ package dev.covey.runtime.control;
 
 import dev.covey.model.Problem;
 
-/** What an effect says of itself. Told until the plan made of it is committed. */
+/**
+ * The progress or result of an effect, delivered to the controller that requested it. It is
+ * redelivered until a plan that handles it is committed.
+ */
 public sealed interface News {
-    /** The effect it is about. */
+    /** Returns the effect that sent this update. */
     Effect effect();
 
-    /** It goes on. Of many lines in a short time the oldest may be left out. */
+    /** A progress line. The oldest lines may be dropped in a burst. */
     record Progress(Effect effect, String stage, String line) implements News {}
 
-    /** It is done. */
+    /** The effect succeeded. */
     record Done(Effect effect, String result) implements News {}
 
-    /** It has failed, wholly or in part. */
+    /** The effect failed, possibly after doing part of its work. */
     record Failed(Effect effect, Problem problem) implements News {}
 }

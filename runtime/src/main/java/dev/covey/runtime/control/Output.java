@@ -4,31 +4,29 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 
 /**
- * Rows that exactly one controller writes.
+ * Declares rows that a controller may write, so that the engine can enforce a single writer per
+ * row.
  *
- * @param prefix of their keys
- * @param onlyNew whether it only makes rows that are not there, as others may beside it
+ * @param prefix the rows' key prefix
+ * @param onlyNew whether it only creates rows, which other writers may do as well
  */
 public record Output(String prefix, boolean onlyNew) {
-    /** The statuses of a kind. */
+    /** Allows writing the statuses of a kind. */
     public static Output status(Kind kind) {
         return new Output(Key.statusPrefix(kind), false);
     }
 
-    /**
-     * The right to delete resources of a kind whose time is over. Making and changing them stays
-     * with the API.
-     */
+    /** Allows deleting obsolete resources of a kind, which the API creates and updates. */
     public static Output removal(Kind kind) {
         return new Output(Key.specPrefix(kind), false);
     }
 
-    /** The right to make resources of a kind, beside the API. */
+    /** Allows creating resources of a kind, in addition to the API. */
     public static Output creation(Kind kind) {
         return new Output(Key.specPrefix(kind), true);
     }
 
-    /** Plain rows under a prefix. */
+    /** Allows writing raw rows under a prefix. */
     public static Output rows(String prefix) {
         return new Output(prefix, false);
     }

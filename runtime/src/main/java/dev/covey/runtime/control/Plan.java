@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a controller wants done about one key.
+ * The store changes and effects that a controller requests after reconciling one key.
  *
- * @param conditions what must hold beside everything that was read, which is asserted anyway
+ * @param conditions preconditions in addition to the reads, which are guarded automatically
  * @param changes committed in one transaction
- * @param effects what shall be under way outside once the changes are committed; those that are
- *     already under way are left alone
- * @param lookAgain when to look at the key again if nothing changes before
- * @param why one line for whoever reads the log
+ * @param effects started after the commit, unless already running
+ * @param lookAgain the delay after which to requeue the key
+ * @param why a one-line reason for the log
  */
 public record Plan(
         List<Condition> conditions,
@@ -35,23 +34,23 @@ public record Plan(
         effects = List.copyOf(effects);
     }
 
-    /** The changes of a draft, which may be none. */
+    /** Creates a plan from a builder's changes, which may be empty. */
     public static Plan of(Draft draft, String why) {
         return new Plan(draft.conditions(), draft.changes(), List.of(), Optional.empty(), why);
     }
 
-    /** Nothing to do before some time has passed. */
+    /** Creates an empty plan that requeues the key after a delay. */
     public static Plan later(Duration time) {
         return NOTHING.lookingAgain(time);
     }
 
-    /** The same plan, looked at again after a time; of two times the shorter counts. */
+    /** Returns a copy that requeues the key after a delay; the shorter of two delays wins. */
     public Plan lookingAgain(Duration time) {
         Duration sooner = lookAgain.filter(t -> t.compareTo(time) < 0).orElse(time);
         return new Plan(conditions, changes, effects, Optional.of(sooner), why);
     }
 
-    /** The same plan with one more effect. */
+    /** Returns a copy with one more effect. */
     public Plan with(Effect effect) {
         List<Effect> all = new ArrayList<>(effects);
         all.add(effect);

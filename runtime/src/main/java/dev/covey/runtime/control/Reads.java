@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A view that remembers what was read of it, so that the transaction of a plan asserts all that the
- * plan depends on, whether its maker thought of it or not. For one thread.
+ * A store view that records a controller's reads, so that they all become preconditions of its
+ * transaction. Not thread-safe.
  */
 final class Reads implements View {
     private final View view;
@@ -24,14 +24,14 @@ final class Reads implements View {
         this.view = view;
     }
 
-    /** The same without memory. */
+    /** Returns the underlying view, which does not track reads. */
     View forgetful() {
         return view;
     }
 
     /**
-     * What was read and what a plan asserts beside, without doubles. A row that was read alone
-     * needs no assertion of its own if a list that holds it is asserted.
+     * Merges the recorded reads with a plan's conditions, without duplicates. Row reads covered by
+     * a listed prefix are omitted.
      */
     List<Condition> asserted(Collection<Condition> more) {
         Map<String, Condition> all = new LinkedHashMap<>(rows);

@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The controllers of an engine: one name each, and one writer for each row. Immutable. */
+/**
+ * The engine's set of controllers, which enforces unique names and a single writer per row.
+ * Immutable.
+ */
 public final class Registry {
     private final List<Controller> controllers;
 
     /**
-     * Takes controllers in.
+     * Registers the controllers.
      *
-     * @throws IllegalArgumentException if two have one name, or could write one row
+     * @throws IllegalArgumentException if two share a name or could write the same row
      */
     public Registry(List<Controller> controllers) {
         this.controllers = List.copyOf(controllers);
@@ -43,7 +46,7 @@ public final class Registry {
         writers.put(output, claimant);
     }
 
-    /** All of them, in the order of registration. */
+    /** Returns all controllers in registration order. */
     public List<Controller> controllers() {
         return controllers;
     }
@@ -54,10 +57,10 @@ public final class Registry {
     }
 
     /**
-     * Refuses a plan that writes what is another's. Making events is free to all: an event is only
-     * ever added.
+     * Rejects a plan that writes outside its controller's outputs. Every controller may append
+     * events.
      *
-     * @throws IllegalStateException as it is a mistake of the controller
+     * @throws IllegalStateException because this is a bug in the controller
      */
     void check(Controller controller, Plan plan) {
         for (Change change : plan.changes()) {

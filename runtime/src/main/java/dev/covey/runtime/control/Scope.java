@@ -14,9 +14,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** What an effect under way may ask and tell. Safe for use by many threads. */
+/** Lets a running effect confirm leadership and report progress. Thread-safe. */
 public final class Scope {
-    /** The code of a failure that says nothing of the effect: only who leads was in doubt. */
+    /**
+     * The problem code for unconfirmed leadership, which does not mean that the effect itself
+     * failed.
+     */
     public static final String UNCONFIRMED = "reign_unconfirmed";
 
     private static final Duration LONGEST_CONFIRMATION = Duration.ofSeconds(5);
@@ -37,19 +40,22 @@ public final class Scope {
         this.progress = progress;
     }
 
-    /** The reign this effect belongs to; what it touches should refuse lower ones. */
+    /** Returns the effect's epoch. Its targets should reject lower epochs. */
     public Epoch epoch() {
         return epoch;
     }
 
-    /** True once this reign is over: stop as soon as it is safe. */
+    /**
+     * Returns whether the leader term is over, in which case the effect should stop as soon as it
+     * safely can.
+     */
     public boolean stopped() {
         return stopped.getAsBoolean();
     }
 
     /**
-     * Succeeds if this reign still lasted at some moment after the call. To be asked before each
-     * step outside.
+     * Succeeds if the leader term was still current at some point after the call. Call it before
+     * each external step.
      */
     public CompletionStage<Void> confirm() {
         return leadership.confirm().thenRun(this::refuseWhenOver);
@@ -67,10 +73,10 @@ public final class Scope {
     }
 
     /**
-     * Tells how it goes.
+     * Reports progress.
      *
-     * @param stage the stage that has begun, or that the line belongs to; empty for none
-     * @param line one line for people, without secrets
+     * @param stage the new or current stage; empty for none
+     * @param line a human-readable line without secrets
      */
     public void tell(String stage, String line) {
         progress.accept(stage, line);

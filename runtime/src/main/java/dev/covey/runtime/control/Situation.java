@@ -13,14 +13,14 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * All that a judgement may depend on.
+ * The inputs of one call to {@link Controller#reconcile}.
  *
- * @param resources what the store says; whatever is read of it is asserted by the plan's
+ * @param resources the stored resources; every read becomes a precondition of the plan's
  *     transaction
- * @param epoch the reign, as text such as {@code 1.4}
- * @param time cluster time: the only judge of dates
- * @param nanos the monotonic clock: the only judge of intervals
- * @param news what effects of this key said since the last committed plan, oldest first
+ * @param epoch the leader term's epoch, such as {@code 1.4}
+ * @param time cluster time, for dates
+ * @param nanos monotonic time, for intervals
+ * @param news updates from this key's effects since the last committed plan, oldest first
  */
 public record Situation(
         Resources resources, String epoch, Instant time, long nanos, List<News> news) {
@@ -29,28 +29,27 @@ public record Situation(
         news = List.copyOf(news);
     }
 
-    /** What the store says, as rows. */
+    /** Returns the store view, with reads tracked. */
     public View view() {
         return resources.view();
     }
 
     /**
-     * What the store says, for who judges each row by itself: nothing that is read here is
-     * asserted, so what comes and goes beside a row does not matter. The draft must assert each row
-     * that it changes.
+     * Returns a view whose reads do not become preconditions, for controllers that treat each row
+     * independently. The plan must add a condition for each row that it changes.
      */
     public View glance() {
         return view() instanceof Reads reads ? reads.forgetful() : view();
     }
 
-    /** A draft against this view. */
+    /** Creates a transaction builder on this view. */
     public Draft draft() {
         return new Draft(view());
     }
 
     /**
-     * Adds an event to a draft. Its id follows from the situation, so that repeating the judgement
-     * repeats the id.
+     * Adds an event to a transaction. Its id is deterministic, so the same reconciliation yields
+     * the same id.
      */
     public Draft event(Draft draft, EventSpec event) {
         String cause = String.join("\n", event.reason(), event.subject(), event.text());
@@ -59,9 +58,9 @@ public record Situation(
     }
 
     /**
-     * An id for something new. It follows from the situation, and sorts by time.
+     * Returns a deterministic, time-ordered id for a new resource.
      *
-     * @param what tells it from all else that is made in this situation
+     * @param what distinguishes it from other ids created in this reconciliation
      */
     public String id(String what) {
         String cause = String.join("\n", what, epoch, Long.toString(view().revision()));

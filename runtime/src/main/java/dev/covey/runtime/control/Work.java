@@ -6,11 +6,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * One key of one controller, and where it stands: it is never worked on twice at once, never queued
- * twice, and never forgotten when it becomes dirty while being worked on.
+ * The queue state of one key of one controller. A key is never processed concurrently or queued
+ * twice, and is requeued if it becomes dirty while being processed.
  */
 final class Work {
-    /** How many news of one key are kept; beyond it the oldest line of progress is left out. */
+    /** Maximum number of effect updates per key; beyond it the oldest progress line is dropped. */
     private static final int MOST_NEWS = 256;
 
     final Controller controller;
@@ -41,7 +41,7 @@ final class Work {
         return new ArrayList<>(news);
     }
 
-    /** Forgets what a committed plan has dealt with. */
+    /** Drops the updates that a committed plan has handled. */
     void dealtWith(List<News> told) {
         told.forEach(news::removeFirstOccurrence);
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What an engine has to look at: keys that became dirty first, swept ones after them, and a timer
- * per key. For one thread.
+ * The keys that the engine has to reconcile, with a timer per key. Changed keys come before
+ * periodic resyncs. Not thread-safe.
  */
 final class WorkQueue {
     private record Id(String controller, String key) {}
@@ -29,7 +29,7 @@ final class WorkQueue {
                 new Id(controller.name(), key), id -> new Work(controller, key));
     }
 
-    /** Makes a key dirty: it will be looked at, and again if it is being looked at now. */
+    /** Queues a key; if it is being processed, it is queued again afterwards. */
     void add(Work work) {
         enqueue(work, urgent);
     }
@@ -59,7 +59,7 @@ final class WorkQueue {
         return Optional.ofNullable(work);
     }
 
-    /** Ends the work on a key. */
+    /** Marks a key as processed. */
     void done(Work work) {
         work.busy = false;
         if (work.dirty) {
@@ -70,7 +70,7 @@ final class WorkQueue {
         }
     }
 
-    /** Makes a key dirty at a moment of the monotonic clock, unless a timer makes it so before. */
+    /** Schedules a key for a monotonic time, unless it has an earlier timer. */
     void at(Work work, long nanos) {
         if (nanos < work.timer) {
             stopTimer(work);
@@ -86,7 +86,7 @@ final class WorkQueue {
         }
     }
 
-    /** Makes dirty what is due. */
+    /** Queues the keys whose timers have expired. */
     void wake(long nanos) {
         while (nextTimer() <= nanos) {
             Work due = timers.first();
@@ -100,7 +100,7 @@ final class WorkQueue {
         return timers.isEmpty() ? Long.MAX_VALUE : timers.first().timer;
     }
 
-    /** True if a key waits to be looked at. */
+    /** Returns whether any key is queued. */
     boolean hasWork() {
         return !urgent.isEmpty() || !swept.isEmpty();
     }

@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Ids and secrets from the operating system. */
+/** Generates ids and secrets from the operating system's secure random source. */
 final class SecureIds implements Ids {
 
     private final SecureRandom random = new SecureRandom();

@@ -1,4 +1,6 @@
-/** Chance: the only place of the product that rolls dice, so a simulation can repeat them. */
+/**
+ * Random ids, secrets and jitter behind one interface, so that simulations can be deterministic.
+ */
 @NullMarked
 package dev.covey.runtime.ids;
 

@@ -7,19 +7,20 @@ import java.net.Socket;
 import java.time.Duration;
 
 /**
- * Serves short conversations with unauthenticated clients, each on a virtual thread. Thread-safe.
+ * Accepts short-lived connections from unauthenticated clients and serves each on a virtual thread.
+ * Thread-safe.
  *
- * @param lifetime after which a connection is closed, however steadily its client sends
+ * @param lifetime the time after which a connection is closed, even if it is active
  */
 public record SocketAcceptor(
         ConnectionLimiter connections, RateLimiter rate, Duration lifetime, Tasks tasks) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    /** Talks to one client; the acceptor closes the socket afterwards. */
+    /** Serves one client; the acceptor closes the socket afterwards. */
     @FunctionalInterface
     public interface Conversation {
-        /** Blocks until the conversation is over. */
+        /** Blocks until the client has been served. */
         void run(Socket socket) throws IOException;
     }
 

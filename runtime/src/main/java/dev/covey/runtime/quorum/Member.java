@@ -5,11 +5,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A member, as one member sees it. Only the leader knows lag and contact.
+ * A member of the Raft group, as seen by the local member. Only the leader knows lag and last
+ * contact.
  *
- * @param leads whether it is believed to lead
- * @param lag entries of the log that it lacks, as far as the leader knows
- * @param lastContact how long ago the leader last heard from it; zero for the leader itself
+ * @param leads whether it is the known leader
+ * @param lag number of log entries that it is behind
+ * @param lastContact time since the leader last heard from it; zero for the leader itself
  */
 public record Member(
         PeerSpec peer, Seat seat, boolean leads, OptionalLong lag, Optional<Duration> lastContact) {

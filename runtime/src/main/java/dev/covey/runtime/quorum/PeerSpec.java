@@ -5,14 +5,14 @@ import dev.covey.model.Endpoint;
 import java.util.List;
 
 /**
- * A member as the group knows it.
+ * The id and addresses of a Raft group member.
  *
- * @param node its id
- * @param addresses where it listens for the group, best first; up to 8
+ * @param node its node id
+ * @param addresses its peer addresses in order of preference; up to 8
  */
 public record PeerSpec(String node, List<Endpoint> addresses) {
 
-    /** The most addresses a member may have: one for each link. */
+    /** Maximum number of addresses: one per link. */
     public static final int MOST_ADDRESSES = 8;
 
     public PeerSpec {

@@ -4,38 +4,40 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One member's door to the membership of its group. Safe for use by many threads; nothing blocks.
+ * Reads and changes the membership of the Raft group. Thread-safe and non-blocking.
  *
- * <p>Every change must be asked of the leader, one at a time. Refusals are {@code
- * ProblemException}s in the stage: {@code Conflict} with code {@code not_leader}, {@code
- * quorum_changing}, {@code quorum_unsafe}, {@code not_caught_up}, {@code unknown_member}; {@code
- * Unavailable} if the member concerned did not answer, {@code Unknown} if the change may or may not
- * have happened: look at {@link #view()} again. All changes may be repeated; what is so already
- * succeeds.
+ * <p>Changes must be made on the leader, one at a time, and are idempotent. They fail with a {@code
+ * ProblemException}: {@code Conflict} with code {@code not_leader}, {@code quorum_changing}, {@code
+ * quorum_unsafe}, {@code not_caught_up} or {@code unknown_member}; {@code Unavailable} if the
+ * affected member did not respond; {@code Unknown} if the outcome is unknown, in which case check
+ * {@link #view()}.
  */
 public interface Quorum {
 
-    /** The group as this member knows it now. */
+    /** Returns the local member's current view of the group. */
     QuorumView view();
 
-    /** Adds a member without a vote. The node starts its copy as soon as it hears of that. */
+    /** Adds a non-voting member. The node starts its replica when it learns of the change. */
     CompletionStage<Void> addLearner(String node);
 
-    /** Whether a member, as the leader sees it, lacks next to nothing. False if not asked there. */
+    /**
+     * Returns whether a member has nearly caught up with the log. Always false except on the
+     * leader.
+     */
     boolean caughtUp(String node);
 
-    /** Gives learners a vote, one right after the other. All of them must have caught up. */
+    /** Promotes learners to voters in quick succession. All must have caught up. */
     CompletionStage<Void> promote(Set<String> nodes);
 
     /**
-     * Takes a member out. Refused for the leader (transfer first) and where the voters that remain
-     * and answer would not be a majority.
+     * Removes a member. Fails for the leader (transfer first), or if the remaining reachable voters
+     * would not be a majority.
      */
     CompletionStage<Void> remove(String node);
 
     /**
-     * Lets another voter lead. Writes wait meanwhile; what was not submitted is refused as not
-     * leader. Succeeds once the other leads.
+     * Transfers leadership to another voter and completes when it leads. Writes wait meanwhile;
+     * unsubmitted ones fail as not leader.
      */
     CompletionStage<Void> transferLeadership(String node);
 }

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The group at one moment, as one member sees it.
+ * A snapshot of the Raft group, as seen by one member.
  *
- * @param self the node id of the member that looked
- * @param leader the node that is believed to lead
- * @param term of the Raft group
- * @param applied the last entry of the log that this member has applied
- * @param committed the last entry of the log that this member knows to be committed
- * @param members voters first, each by node id; empty on one that was never let in
- * @param changing whether a change of members is under way
+ * @param self that member's node id
+ * @param leader the known leader
+ * @param term the Raft term
+ * @param applied the last log index that it has applied
+ * @param committed the last log index that it knows to be committed
+ * @param members voters first, then by node id; empty if it was never added
+ * @param changing whether a membership change is in progress
  */
 public record QuorumView(
         String self,
@@ -25,7 +25,7 @@ public record QuorumView(
         List<Member> members,
         boolean changing) {
 
-    /** A member that the leader has not heard from for longer than this is not there. */
+    /** A member is unreachable if the leader has not heard from it for longer than this. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
     /** Copies the list. */
@@ -33,7 +33,7 @@ public record QuorumView(
         members = List.copyOf(members);
     }
 
-    /** One member. */
+    /** Returns the member with the given node id. */
     public Optional<Member> member(String node) {
         return members.stream().filter(m -> m.node().equals(node)).findFirst();
     }
@@ -49,7 +49,7 @@ public record QuorumView(
         return new QuorumView(self, leader, term, applied, committed, others, changing);
     }
 
-    /** Whether a member is there, as far as this one knows: only the leader knows who is silent. */
+    /** Returns whether a member is reachable. Only the leader knows; other members return true. */
     public boolean answers(Member member) {
         boolean asked = leader.filter(self::equals).isPresent();
         return !asked
@@ -58,9 +58,9 @@ public record QuorumView(
     }
 
     /**
-     * What the group survives.
+     * Returns the group's fault tolerance.
      *
-     * @param zones the zone of a node; empty if it has none
+     * @param zones maps a node to its zone; empty if it has none
      */
     public Tolerance tolerance(UnaryOperator<String> zones) {
         return new Tolerance(

@@ -1,9 +1,9 @@
 package dev.covey.runtime.quorum;
 
-/** What a member may do in its group. */
+/** Whether a member of the Raft group votes. */
 public enum Seat {
     /** Counts for majorities, may lead. */
     VOTER,
-    /** Is sent everything, counts for nothing. */
+    /** Replicates the log but does not vote. */
     LEARNER
 }

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a group of voters survives, by what is known of them now: the arithmetic of majorities.
+ * Computes how many voter or zone failures the Raft group can survive.
  *
- * @param votes of the voters, whether they answer or not
+ * @param votes all voters, reachable or not
  */
 public record Tolerance(List<Vote> votes) {
 
     /**
      * One voter.
      *
-     * @param zone what it fails together with; empty if nothing is known of that
-     * @param answers whether it is there
+     * @param zone its failure domain; empty if unknown
+     * @param answers whether it is reachable
      */
     public record Vote(String zone, boolean answers) {}
 
@@ -23,29 +23,29 @@ public record Tolerance(List<Vote> votes) {
         votes = List.copyOf(votes);
     }
 
-    /** How many voters make a majority. */
+    /** Returns the size of a majority. */
     public int needed() {
         return votes.size() / 2 + 1;
     }
 
-    /** How many voters answer. */
+    /** Returns the number of reachable voters. */
     public int reached() {
         return (int) answering().count();
     }
 
-    /** Whether a majority answers. */
+    /** Returns whether a majority is reachable. */
     public boolean quorate() {
         return reached() >= needed();
     }
 
-    /** How many more voters may be lost, whichever. */
+    /** Returns how many more voters can fail without losing quorum. */
     public int mayLose() {
         return Math.max(0, reached() - needed());
     }
 
     /**
-     * Zones whose loss ends the majority that there is, though that of any one voter would not; in
-     * order.
+     * Returns the zones whose failure would lose quorum, sorted. Empty if any single voter's
+     * failure already would.
      */
     public List<String> fatalZones() {
         return mayLose() == 0
@@ -59,7 +59,7 @@ public record Tolerance(List<Vote> votes) {
                         .toList();
     }
 
-    /** How many voters that answer are in a zone. */
+    /** Returns the number of reachable voters in a zone. */
     public int in(String zone) {
         return (int) answering().filter(vote -> vote.zone().equals(zone)).count();
     }

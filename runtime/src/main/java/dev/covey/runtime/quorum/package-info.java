@@ -1,10 +1,9 @@
 /**
- * The port to the membership of the store: who holds a copy, who votes, and how that changes.
+ * The interface for reading and changing the store's Raft membership.
  *
- * <p>A new master comes in as a learner, which is sent everything but does not vote; once it has
- * caught up it may be promoted. When that is wise (a second voter alone makes a cluster weaker, a
- * third makes it stronger) is the caller's policy; this port has the mechanism and refuses what
- * would lose the quorum.
+ * <p>A new master joins as a non-voting learner and can be promoted once it has caught up. The
+ * caller decides when (two voters are less available than one, three more so); this interface
+ * provides the mechanism and rejects changes that would lose quorum.
  */
 @NullMarked
 package dev.covey.runtime.quorum;

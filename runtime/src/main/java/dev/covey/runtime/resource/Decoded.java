@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers decoded resources by the revisions of their rows, so that a list of thousands decodes
- * only what changed. Bounded: when full it starts again. Safe from any thread.
+ * Caches decoded resources by row revision, so that large lists decode only what changed. Cleared
+ * when full. Thread-safe.
  */
 public final class Decoded {
 

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects changes of resources with the preconditions that make them safe against the view they
- * were planned on. For one thread; used once.
+ * Builds a store transaction for a command or controller, adding preconditions that guard each
+ * resource change against concurrent writes. Single-use and not thread-safe.
  */
 public final class Draft {
 
@@ -31,7 +31,7 @@ public final class Draft {
     private final List<Condition> conditions = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
-    /** Changes relative to a view. */
+    /** Creates a builder whose preconditions are based on the view. */
     public Draft(View view) {
         this.view = view;
     }
@@ -48,7 +48,7 @@ public final class Draft {
         return this;
     }
 
-    /** Replaces meta and specification of a resource that must be as it was read. */
+    /** Replaces a resource's metadata and spec, provided that it is unchanged since it was read. */
     public Draft update(Resource<?, ?> old, Meta meta, Spec spec) {
         Key key = old.key();
         expect(key.specRow(), old.revision());
@@ -66,7 +66,9 @@ public final class Draft {
         return update(old, old.meta().next(), spec);
     }
 
-    /** Deletes a resource with its status and name; it must be as it was read. */
+    /**
+     * Deletes a resource with its status and name, provided that it is unchanged since it was read.
+     */
     public Draft delete(Resource<?, ?> old) {
         Key key = old.key();
         expect(key.specRow(), old.revision());
@@ -93,12 +95,12 @@ public final class Draft {
         return put(key.statusRow(), content);
     }
 
-    /** Adds an audit line: who did what. */
+    /** Adds an audit log entry. */
     public Draft audit(String id, Instant at, AuditSpec line) {
         return create(Meta.first(id, id, at), line);
     }
 
-    /** Adds an event: what happened. */
+    /** Adds an event. */
     public Draft event(String id, Instant at, EventSpec event) {
         return create(Meta.first(id, id, at), event);
     }
@@ -114,7 +116,7 @@ public final class Draft {
         return expect(row, 0);
     }
 
-    /** No row under this prefix may have come, changed or gone since the view. */
+    /** Requires that no row under the prefix was created, changed or deleted since the view. */
     public Draft expectUnchanged(String prefix) {
         conditions.add(new Condition.PrefixUnchanged(prefix, view.revision()));
         return this;
@@ -143,12 +145,12 @@ public final class Draft {
         return changes.isEmpty();
     }
 
-    /** What must hold. */
+    /** Returns the preconditions. */
     public List<Condition> conditions() {
         return List.copyOf(conditions);
     }
 
-    /** What will change. */
+    /** Returns the changes. */
     public List<Change> changes() {
         return List.copyOf(changes);
     }

@@ -4,12 +4,12 @@ import dev.covey.runtime.ids.Ids;
 import java.time.Instant;
 import java.util.HexFormat;
 
-/** Ids that sort by time, for events and audit lines. */
+/** Generates time-ordered ids for events and audit log entries. */
 public final class Ordered {
 
     private Ordered() {}
 
-    /** 12 hexadecimal digits of milliseconds, a dash and 8 of chance. */
+    /** Returns a millisecond timestamp in 12 hexadecimal digits, a dash and 8 random digits. */
     public static String id(Instant at, Ids ids) {
         String millis = String.format("%012x", Math.max(0, at.toEpochMilli()) & 0xffff_ffff_ffffL);
         return millis + "-" + HexFormat.of().formatHex(ids.secret(4));

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Typed reading of one view. Immutable like the view; safe from any thread. */
+/** Reads typed resources from a snapshot of the store. Immutable and thread-safe. */
 public final class Resources {
 
     private final View view;
@@ -39,7 +39,7 @@ public final class Resources {
         this.decoded = decoded;
     }
 
-    /** What is read. */
+    /** Returns the underlying view. */
     public View view() {
         return view;
     }
@@ -54,7 +54,7 @@ public final class Resources {
                 .map(Resources::typed);
     }
 
-    /** The resource with this id; absent is refused. */
+    /** Returns the resource with this id, or throws a not-found problem. */
     public <S extends Spec, T extends Status> Resource<S, T> need(Type<S, T> type, String id) {
         return get(type, id).orElseThrow(() -> missing(type.kind(), id));
     }
@@ -66,7 +66,7 @@ public final class Resources {
                 .flatMap(row -> get(type, new String(row.value(), StandardCharsets.UTF_8)));
     }
 
-    /** The resource that a person means: an id or a name; absent is refused. */
+    /** Returns the resource with this id or name, or throws a not-found problem. */
     public <S extends Spec, T extends Status> Resource<S, T> find(
             Type<S, T> type, String idOrName) {
         return get(type, idOrName)
@@ -74,7 +74,7 @@ public final class Resources {
                 .orElseThrow(() -> missing(type.kind(), idOrName));
     }
 
-    /** The cluster that this store belongs to; empty while it is being founded. */
+    /** Returns the cluster that this store belongs to; empty during bootstrap. */
     public Optional<Resource<OwnClusterSpec, ClusterStatus>> ownCluster() {
         return list(Type.OWN_CLUSTER).stream().findFirst();
     }

@@ -1,9 +1,9 @@
 /**
- * Resources over the store: typed reading of a view, and drafts that become one transaction.
+ * Typed access to the resources in the store, which itself holds only rows of bytes.
  *
- * <p>The store knows rows of bytes; {@link dev.covey.runtime.resource.Resources} makes records of
- * them, {@link dev.covey.runtime.resource.Draft} turns changes of records into rows with the
- * preconditions that make the change safe: a row as it was read, a name that is free.
+ * <p>{@link dev.covey.runtime.resource.Resources} decodes rows into records. {@link
+ * dev.covey.runtime.resource.Draft} turns record changes into row changes with preconditions, such
+ * as an unchanged row or an unused name.
  */
 @NullMarked
 package dev.covey.runtime.resource;

@@ -3,7 +3,7 @@ package dev.covey.runtime.store;
 import dev.covey.kv.Commit;
 import java.util.List;
 
-/** What a watch delivers. */
+/** A notification from a store watch: changes, a bookmark or the end of the watch. */
 public sealed interface Batch {
 
     /** All changes of one revision within the watched range, in order. */
@@ -19,7 +19,7 @@ public sealed interface Batch {
         }
     }
 
-    /** Everything up to and including a revision was delivered. Comes when asked for. */
+    /** Confirms, on request, that everything up to and including a revision was delivered. */
     record Bookmark(long revision) implements Batch {}
 
     /**
@@ -30,7 +30,7 @@ public sealed interface Batch {
     record CutOff(long delivered) implements Batch {}
 
     /**
-     * What the watch would have to deliver next is compacted, and the watch is over: list again.
+     * The watch has ended because its next revision was compacted: list again.
      *
      * @param floor the compaction floor
      */

@@ -1,9 +1,9 @@
 package dev.covey.runtime.store;
 
-/** One change of one row. */
+/** A put or deletion of one row in a store transaction. */
 public sealed interface Change {
 
-    /** The row. */
+    /** Returns the row's key. */
     String key();
 
     /** Writes a row. */
@@ -16,6 +16,6 @@ public sealed interface Change {
         }
     }
 
-    /** Deletes a row; deleting what is not there is no error. */
+    /** Deletes a row if it exists. */
     record Delete(String key) implements Change {}
 }

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-/** What a transaction read and asserts to be still so. */
+/** A precondition of a store transaction: something that it read must be unchanged. */
 public sealed interface Condition {
 
     /**

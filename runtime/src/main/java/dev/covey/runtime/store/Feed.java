@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One running watch. Its consumer is called by one thread at a time, in the order of revisions. */
+/** Delivers commits to one watch's consumer, in revision order and on one thread at a time. */
 class Feed implements Watch {
 
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
 
-    /** About how many events are looked up before the state is looked at again. */
+    /** Approximate number of events delivered before yielding the thread. */
     private static final int CHUNK = 256;
 
     private final KeyRange keys;
@@ -47,7 +47,9 @@ class Feed implements Watch {
         wakeup.wake();
     }
 
-    /** Skips a commit that touches nothing watched without waking anybody. */
+    /**
+     * Schedules delivery of a commit, or skips it without a wake-up if it touches no watched key.
+     */
     void offer(Commit commit) {
         boolean touched = commit.events().stream().anyMatch(event -> keys.contains(event.key()));
         if (touched || !wakeup.unlessRunning(() -> skip(commit.revision()))) {
@@ -96,13 +98,13 @@ class Feed implements Watch {
                 end(new Batch.Compacted(space.floor()));
 
             } else if (deliverFrom(space)) {
-                executor.execute(this::wake); // who waits for the same thread has its turn first
+                executor.execute(this::wake); // yield to other tasks on the same thread
                 return;
             }
         }
     }
 
-    /** Delivers a piece; returns whether the state has more. */
+    /** Delivers one chunk and returns whether more may remain. */
     private boolean deliverFrom(KeySpace space) {
         List<Commit> commits = space.commitsAfter(delivered, keys, CHUNK);
         int events = 0;

@@ -3,26 +3,30 @@ package dev.covey.runtime.store;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Who leads, as one member sees it. Safe for use by many threads. */
+/**
+ * Tells the local member who leads the Raft group, and confirms its own leadership. Thread-safe.
+ */
 public interface Leadership {
 
-    /** How this member stands now. What it says may be outdated: only the store's epoch fences. */
+    /**
+     * Returns this member's leadership state. It may be stale; only the store's epoch provides
+     * fencing.
+     */
     Standing standing();
 
     /**
-     * Is told how this member stands, now and after it has changed, in order, one call at a time;
-     * changes in quick succession may be told as one. The consumer must not block.
+     * Registers a listener for the current state and later changes, called serially and in order.
+     * Rapid changes may be coalesced. The listener must not block.
      */
     Registration onChange(Consumer<Standing> consumer);
 
     /**
-     * Succeeds if this member led at some moment after the call, as a majority of the voters said
-     * when asked after the call, and has applied everything committed before it. Ends with {@link
-     * UnavailableException} otherwise.
+     * Succeeds if a majority confirms this member's leadership after the call, and it has applied
+     * everything committed before the call. Fails with {@link UnavailableException} otherwise.
      */
     CompletionStage<Void> confirm();
 
-    /** Ends what was registered. */
+    /** Removes the listener when closed. */
     interface Registration extends AutoCloseable {
         @Override
         void close();

@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import java.util.Optional;
 
-/** What became of a transaction. */
+/** The result of submitting a transaction to the store. */
 public sealed interface Outcome {
 
     /**
@@ -17,9 +17,9 @@ public sealed interface Outcome {
     record Refused(StoreRefusal refusal) implements Outcome {}
 
     /**
-     * It was not even submitted, because this member does not lead. Nothing was done.
+     * The transaction was not submitted, because this member is not the leader.
      *
-     * @param leader the node that may lead
+     * @param leader the likely leader
      */
     record NotLeader(Optional<String> leader) implements Outcome {}
 

@@ -4,19 +4,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Makes a request repeatable once: the store remembers the reply under (caller, id) and gives it
- * again instead of applying the request a second time. What changed nothing is not remembered, so
- * that a transaction that was refused may be built again and sent under the same id. (An earlier
- * attempt whose outcome is unknown may still arrive after such a refusal: what guards against it
- * are its compares.)
+ * An idempotency key: the store records the outcome under (caller, id) and returns it instead of
+ * applying a request twice. Rejected transactions are not recorded, so they can be rebuilt and
+ * resent with the same id. (Preconditions guard against an earlier attempt that arrives late.)
  *
- * <p>The memory is bounded, so an old id may be gone from it. {@code since} tells an id that is new
- * from one that is forgotten: it is a revision that the caller had seen before it first sent the
- * request, so an application that could have happened lies after it.
+ * <p>Old ids are eventually pruned. {@code since} distinguishes a new id from a pruned one, because
+ * the request can only have been applied after that revision.
  *
- * @param caller whose id it is; callers cannot see each other's ids
+ * @param caller the id's owner; ids are scoped per caller
  * @param id unique for the caller
- * @param fingerprint of what the caller asks for; the same id with another fingerprint is refused
+ * @param fingerprint hash of the request; reusing an id with another fingerprint is rejected
  * @param since a revision from before the first attempt
  */
 public record RequestId(String caller, String id, long fingerprint, long since) {

@@ -28,7 +28,7 @@ public final class RequestLog {
         return Bytes.of(Long.toHexString(id.fingerprint()));
     }
 
-    /** Returns what became of a request; empty if it is certainly not applied. */
+    /** Returns a request's outcome; empty if it has certainly not been applied. */
     static Optional<Outcome> outcome(KeySpace keys, RequestId id) {
         KeyValue row = keys.get(key(id));
         if (row != null) {

@@ -4,17 +4,17 @@ import dev.covey.kv.KeyValue;
 import java.util.Arrays;
 
 /**
- * One row.
+ * A key and its value in the store, with their revisions.
  *
- * @param value never to be written to
- * @param createRevision the revision that made the row
+ * @param value must not be modified
+ * @param createRevision the revision that created the row
  * @param modRevision the revision that wrote this value
- * @param version 1 when made, one more with each put
+ * @param version starts at 1 and is incremented by each put
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are shared with the store, not copied
 public record Row(String key, byte[] value, long createRevision, long modRevision, long version) {
 
-    /** The row that a key holds. */
+    /** Converts a key-value pair to a row. */
     public static Row of(KeyValue kv) {
         return new Row(
                 kv.key().utf8(),
@@ -24,7 +24,7 @@ public record Row(String key, byte[] value, long createRevision, long modRevisio
                 kv.version());
     }
 
-    /** The id of what the row is about: the last part of its key. */
+    /** Returns the last segment of the key, which is the resource id. */
     public String id() {
         return id(key);
     }

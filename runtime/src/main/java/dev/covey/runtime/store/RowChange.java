@@ -4,14 +4,14 @@ import dev.covey.kv.Event;
 import java.util.Optional;
 
 /**
- * What happened to one row at one revision.
+ * A change to one row, as delivered by a watch.
  *
- * @param row as it is now; empty if it was deleted
- * @param previous as it was before; empty if it was made, or if the version is compacted
+ * @param row the new row; empty if deleted
+ * @param previous the old row; empty if newly created or compacted
  */
 public record RowChange(String key, Optional<Row> row, Optional<Row> previous) {
 
-    /** The change that an event tells of. */
+    /** Converts a key event to a row change. */
     public static RowChange of(Event event) {
         return new RowChange(
                 event.key().utf8(),
@@ -21,7 +21,7 @@ public record RowChange(String key, Optional<Row> row, Optional<Row> previous) {
                 Optional.ofNullable(event.previous()).map(Row::of));
     }
 
-    /** The id of what the row is about: the last part of its key. */
+    /** Returns the last segment of the key, which is the resource id. */
     public String id() {
         return Row.id(key);
     }

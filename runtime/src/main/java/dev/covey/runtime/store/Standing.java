@@ -4,11 +4,11 @@ import dev.covey.model.Epoch;
 import java.util.Optional;
 
 /**
- * How a member stands.
+ * The local member's Raft role and the leader that it knows.
  *
- * @param epoch under which this member may act as the active master: present only on the leader,
- *     once its own claim is applied
- * @param leader the node that is believed to lead
+ * @param epoch the epoch in which it may act as the active master; present only on the leader, once
+ *     its claim is applied
+ * @param leader the known leader
  */
 public record Standing(Role role, Optional<Epoch> epoch, Optional<String> leader) {
 
@@ -20,7 +20,7 @@ public record Standing(Role role, Optional<Epoch> epoch, Optional<String> leader
         return epoch.isPresent();
     }
 
-    /** The part a member plays in its group. */
+    /** A member's role in the Raft group. */
     public enum Role {
         /** Orders the log; active once its claim is applied. */
         LEADER,

@@ -7,7 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells who listens how a member stands, each change once, in order. Safe for many threads. */
+/**
+ * Notifies listeners of changes in the local member's leadership state, in order and without
+ * duplicates. Thread-safe.
+ */
 public final class Standings {
 
     private final Supplier<Standing> look;
@@ -15,17 +18,17 @@ public final class Standings {
     private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
 
     /**
-     * Tells of one member.
+     * Creates a notifier.
      *
-     * @param look finds out how the member stands now; it is quick
-     * @param executor runs the listeners; it may run them at once
+     * @param look returns the current state quickly
+     * @param executor runs the listeners, possibly on the calling thread
      */
     public Standings(Supplier<Standing> look, Executor executor) {
         this.look = look;
         this.executor = executor;
     }
 
-    /** Something may have changed. Cheap; safe under any lock if the executor is. */
+    /** Signals that the state may have changed. Cheap; safe under any lock if the executor is. */
     public void changed() {
         listeners.forEach(listener -> listener.wakeup.wake());
     }

@@ -5,27 +5,28 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * One member's access to the replicated store. Safe for use by many threads; nothing here blocks.
+ * Reads, writes and watches the cluster's replicated database through the local member. Thread-safe
+ * and non-blocking.
  *
- * <p>Promises: a write is on the disks of a majority before it is answered; confirmed views and
- * writes are strictly serializable; a plain {@link #view()} may be old but never shows what could
- * vanish.
+ * <p>A write is acknowledged only after a majority has it on disk. Confirmed views and writes are
+ * strictly serializable. A plain {@link #view()} may be stale but never shows uncommitted data.
  */
 public interface Store {
 
-    /** What this member has applied so far. */
+    /** Returns a snapshot of what this member has applied. */
     View view();
 
     /**
-     * A view that holds every write answered anywhere before this call. Works on any member that
-     * can reach the leader. Ends with {@link UnavailableException} where leadership cannot be
+     * Returns a view with every write acknowledged before this call. Works on any member that can
+     * reach the leader, and fails with {@link UnavailableException} if leadership cannot be
      * confirmed.
      */
     CompletionStage<View> confirmedView();
 
     /**
-     * Changes rows, all or nothing, if all conditions hold. Only the active master can. When it is
-     * done or refused, {@link #view()} is at least as new as that decision.
+     * Applies the changes atomically if all conditions hold. Works only on the active master. Once
+     * the transaction is committed or rejected, {@link #view()} is at least as new as that
+     * decision.
      */
     CompletionStage<Outcome> commit(Transaction transaction);
 
@@ -45,6 +46,6 @@ public interface Store {
         return watch(KeySpaceView.range(prefix), after, consumer);
     }
 
-    /** Who leads, as this member sees it. */
+    /** Returns this member's view of leadership. */
     Leadership leadership();
 }

@@ -3,19 +3,19 @@ package dev.covey.runtime.store;
 import dev.covey.model.Epoch;
 import java.util.Optional;
 
-/** Why a transaction changed nothing. */
+/** The reason why the store rejected a transaction. */
 public sealed interface StoreRefusal {
 
     /** What was expected, what was found, and what to do. */
     String message();
 
     /**
-     * Something that the transaction read has changed: read again and judge afresh.
+     * Something that the transaction read has changed: read again and retry.
      *
-     * @param failed the first condition that did not hold; empty if all hold again by now
+     * @param failed the first failed condition; empty if all hold again by now
      */
     record Conflict(Optional<Condition> failed) implements StoreRefusal {
-        /** The row or prefix that moved. */
+        /** Returns the row or prefix that changed. */
         public String key() {
             return failed.map(
                             condition ->
@@ -34,7 +34,7 @@ public sealed interface StoreRefusal {
         }
     }
 
-    /** Somebody else leads now. */
+    /** The transaction's epoch is no longer current. */
     record StaleEpoch(Optional<Epoch> current) implements StoreRefusal {
         @Override
         public String message() {
@@ -44,7 +44,7 @@ public sealed interface StoreRefusal {
         }
     }
 
-    /** The transaction is larger than the store takes. */
+    /** The transaction exceeds the size limit. */
     record TooLarge(long bytes) implements StoreRefusal {
         @Override
         public String message() {
@@ -53,7 +53,7 @@ public sealed interface StoreRefusal {
         }
     }
 
-    /** The transaction has more conditions or changes than the store takes. */
+    /** The transaction has too many conditions or changes. */
     record TooMany(int found) implements StoreRefusal {
         @Override
         public String message() {
@@ -62,7 +62,7 @@ public sealed interface StoreRefusal {
         }
     }
 
-    /** The space is full. */
+    /** The store has reached its quota. */
     record NoSpace(long used, long quota) implements StoreRefusal {
         @Override
         public String message() {
@@ -81,7 +81,10 @@ public sealed interface StoreRefusal {
         }
     }
 
-    /** The transaction makes no sense, such as one row changed twice: a mistake of its maker. */
+    /**
+     * The transaction is invalid, for example because it changes a row twice. This is a bug in the
+     * caller.
+     */
     record Malformed(String key) implements StoreRefusal {
         @Override
         public String message() {

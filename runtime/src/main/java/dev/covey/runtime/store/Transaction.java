@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes to rows, done all at one revision if every condition holds. Each row may be changed once.
+ * Row changes that the store applies atomically, at one revision, if every condition holds. Each
+ * row may be changed once.
  *
- * @param epoch what a controller acts under: refused unless it is that of the stored claim
- * @param requestId makes the transaction repeatable once
- * @param actor who asked, such as {@code admin:ada} or {@code controller:placement}
- * @param reason why, in a few words; both are only for diagnostics
+ * @param epoch a controller's fencing token, which must match the stored claim
+ * @param requestId makes retries idempotent
+ * @param actor for diagnostics, such as {@code admin:ada} or {@code controller:placement}
+ * @param reason a short description for diagnostics
  */
 public record Transaction(
         List<Condition> conditions,
@@ -20,10 +21,10 @@ public record Transaction(
         String actor,
         String reason) {
 
-    /** The most changes, and the most conditions, of one transaction. */
+    /** Maximum number of changes, and of conditions, in a transaction. */
     public static final int MAX_CHANGES = 2048;
 
-    /** The most bytes in the keys and values of its changes. */
+    /** Maximum total size of the changed keys and values. */
     public static final int MAX_BYTES = 1536 * 1024;
 
     /** Copies the lists. */
@@ -38,12 +39,12 @@ public record Transaction(
         return new Transaction(conditions, changes, null, null, actor, reason);
     }
 
-    /** The same transaction under an epoch. */
+    /** Returns a copy fenced by the epoch. */
     public Transaction under(Epoch reign) {
         return new Transaction(conditions, changes, reign, requestId, actor, reason);
     }
 
-    /** The same transaction under a request id. */
+    /** Returns a copy with the request id. */
     public Transaction withId(RequestId id) {
         return new Transaction(conditions, changes, epoch, id, actor, reason);
     }

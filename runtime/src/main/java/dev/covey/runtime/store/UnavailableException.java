@@ -3,13 +3,14 @@ package dev.covey.runtime.store;
 import java.io.Serial;
 
 /**
- * Leadership could not be confirmed: no quorum, no leader, or not this member. Nothing was done.
+ * Thrown when the store cannot confirm leadership: there is no quorum or leader, or this member
+ * does not lead. Nothing was changed.
  */
 public final class UnavailableException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
 
-    /** What was not available; a sentence for a person. */
+    /** Creates an exception with a human-readable message. */
     public UnavailableException(String message) {
         super(message, null, false, false);
     }

@@ -8,7 +8,7 @@ import dev.covey.model.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** The rows at one revision. Immutable, thread-safe and cheap to keep. */
+/** A snapshot of the store's rows at one revision. Immutable, thread-safe and cheap to keep. */
 public interface View {
 
     /** Returns the revision of the last change. */
@@ -39,7 +39,7 @@ public interface View {
         return list(Key.specPrefix(kind)).stream().map(Row::id).toList();
     }
 
-    /** Returns what became of an earlier request with this id; empty if the id is new. */
+    /** Returns the outcome of an earlier request with this id; empty if the id is new. */
     default Optional<Outcome> outcomeOf(RequestId id) {
         return RequestLog.outcome(keys(), id);
     }

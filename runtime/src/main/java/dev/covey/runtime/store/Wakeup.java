@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one step at a time, again for as long as it is woken meanwhile. A wake-up is never lost, and
- * one from within the step does not nest. Safe for use by many threads.
+ * Runs a task serially on an executor, coalescing wake-ups that arrive during a run into one more
+ * run. Wake-ups are never lost, and runs never nest. Thread-safe.
  */
 public final class Wakeup {
 
@@ -17,13 +17,13 @@ public final class Wakeup {
     private final Runnable step;
     private final AtomicInteger pending = new AtomicInteger();
 
-    /** A step, and what runs it. */
+    /** Creates a task that runs {@code step} on the executor. */
     public Wakeup(Executor executor, Runnable step) {
         this.executor = executor;
         this.step = step;
     }
 
-    /** Has the step run, now or after the run that is under way. */
+    /** Schedules the step, after the current run if there is one. */
     public void wake() {
         if (pending.getAndIncrement() == 0) {
             executor.execute(this::run);
@@ -31,7 +31,8 @@ public final class Wakeup {
     }
 
     /**
-     * Does something here and now if the step is not running, and keeps it from running meanwhile.
+     * Runs an action inline, excluding the step meanwhile. Returns false instead if the step is
+     * running.
      */
     boolean unlessRunning(Runnable action) {
         if (!pending.compareAndSet(0, 1)) {
@@ -52,7 +53,7 @@ public final class Wakeup {
         } while (pending.addAndGet(-seen) != 0);
     }
 
-    /** A step that fails must not keep the next wake-up from being heard. */
+    /** Runs the step and logs failures, so that later wake-ups still work. */
     private void ran() {
         try {
             step.run();

@@ -1,12 +1,12 @@
 package dev.covey.runtime.store;
 
-/** A running watch. Safe for use by many threads. */
+/** A handle to a subscription to store changes. Thread-safe. */
 public interface Watch extends AutoCloseable {
 
     /** Asks for a {@link Batch.Bookmark} once everything up to now is delivered. */
     void requestBookmark();
 
-    /** Ends the watch. A delivery that has begun may still finish. */
+    /** Closes the watch. A delivery in progress may still finish. */
     @Override
     void close();
 }

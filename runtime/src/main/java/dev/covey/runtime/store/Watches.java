@@ -12,13 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The watches of one member. Each reads on from its own revision in the history that the key space
- * keeps anyway, so a slow one costs no memory and every one can begin in the past. Safe for use by
- * many threads.
+ * Manages the store watches of one member. Each reads from its own position in the shared history,
+ * so slow watches cost no extra memory and any watch can start in the past. Thread-safe.
  */
 public final class Watches implements AutoCloseable {
 
-    /** Most watches of one member. */
+    /** Maximum number of watches per member. */
     static final int MAX_WATCHES = 10_000;
 
     private final Supplier<KeySpace> states;
@@ -26,10 +25,10 @@ public final class Watches implements AutoCloseable {
     private final Set<Feed> feeds = ConcurrentHashMap.newKeySet();
 
     /**
-     * Watches over a key space.
+     * Creates an empty registry.
      *
-     * @param states gives the present state
-     * @param executor runs the consumers; may run them at once
+     * @param states returns the current key space
+     * @param executor runs the consumers, possibly on the calling thread
      */
     public Watches(Supplier<KeySpace> states, Executor executor) {
         this.states = states;
@@ -62,7 +61,7 @@ public final class Watches implements AutoCloseable {
         return feed;
     }
 
-    /** Tells the watches that the supplier has moved on from a revision. */
+    /** Notifies the watches of the commits after a revision. */
     public void advancedFrom(long revision) {
         KeySpace keys = states.get();
         if (revision < keys.floor()) {
@@ -74,12 +73,12 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    /** How many watches there are. */
+    /** Returns the number of open watches. */
     public int size() {
         return feeds.size();
     }
 
-    /** Ends all watches. */
+    /** Closes all watches. */
     @Override
     public void close() {
         feeds.forEach(Feed::close);

@@ -5,15 +5,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a program end in order when its process is told to: the waiting thread is let go, and the
- * process stays until {@link #done()}, within a bound. Safe from any thread.
+ * Supports graceful shutdown: when the JVM starts to exit, it releases a waiting thread and delays
+ * the exit until {@link #done()} or a timeout. Thread-safe.
  */
 public final class AtExit {
 
     private final CountDownLatch told = new CountDownLatch(1);
     private final CountDownLatch done = new CountDownLatch(1);
 
-    /** Listens to the process's end from now on. */
+    /** Registers the shutdown hook, which waits for at most {@code bound}. */
     public AtExit(Duration bound) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(bound)));
     }
@@ -27,12 +27,12 @@ public final class AtExit {
         }
     }
 
-    /** Opens when the process is told to end. */
+    /** Returns a latch that opens when shutdown is requested. */
     public CountDownLatch told() {
         return told;
     }
 
-    /** Says that all is closed. */
+    /** Signals that cleanup has finished. */
     public void done() {
         done.countDown();
     }

@@ -4,19 +4,18 @@ import dev.covey.runtime.ids.Ids;
 import java.time.Duration;
 
 /**
- * How long to wait before the same is tried again: twice as long each time, less up to a half by
- * chance so that rivals part.
+ * Computes retry delays that double after each failure, minus up to 50 % random jitter.
  *
- * @param first after the first failure
- * @param longest after many
+ * @param first the initial delay
+ * @param longest the maximum delay
  */
 public record Backoff(Duration first, Duration longest) {
     private static final int MOST_DOUBLINGS = 30;
 
     /**
-     * The pause after one more failure.
+     * Returns the delay after a failure.
      *
-     * @param before how many failures in a row there were before it
+     * @param before number of consecutive earlier failures
      */
     public Duration after(int before, Ids ids) {
         long doubled = first.toNanos() << Math.min(before, MOST_DOUBLINGS);

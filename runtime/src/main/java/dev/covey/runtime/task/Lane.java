@@ -8,9 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one after the other in the order in which they came, on a thread of another executor
- * that it holds only while there are any. One that fails is logged and does not keep the next from
- * running. Safe for use by many threads.
+ * Runs tasks one at a time in submission order, borrowing a thread from another executor while any
+ * are queued. A failure is logged and does not block later tasks. Thread-safe.
  */
 public final class Lane implements Executor {
 
@@ -20,7 +19,7 @@ public final class Lane implements Executor {
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pending = new AtomicInteger();
 
-    /** A lane whose tasks run on threads of {@code executor}. */
+    /** Creates a serial executor on top of {@code executor}. */
     public Lane(Executor executor) {
         this.executor = executor;
     }

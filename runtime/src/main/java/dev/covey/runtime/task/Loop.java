@@ -7,12 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thin thread around a step machine: steps it, sleeps until it wants to run again or is woken.
- * A step that throws is logged and tried again after a pause, so a fault never ends the loop
- * silently.
+ * Drives a state machine on a dedicated thread: runs a step, then sleeps until the next is due or
+ * it is woken. A failed step is logged and retried after a pause.
  *
- * <p>A thread of the system, not a virtual one: nobody takes a processor from a virtual thread, so
- * two loops with much to do would keep every request waiting on a machine with two processors.
+ * <p>It uses a platform thread because virtual threads are not preempted: two busy loops would
+ * starve all requests on a two-core machine.
  */
 public final class Loop implements AutoCloseable {
 
@@ -25,29 +24,30 @@ public final class Loop implements AutoCloseable {
     private volatile boolean stopped;
     private volatile boolean woken;
 
-    /** A step machine. */
+    /** A state machine that the loop advances one step at a time. */
     @FunctionalInterface
     public interface Step {
         /**
-         * Does what is due and says how long it may sleep. {@code now} is monotonic nanoseconds.
+         * Does the work that is due and returns how long to sleep. {@code now} is monotonic
+         * nanoseconds.
          */
         Duration step(long now);
     }
 
-    /** Makes the loop; {@link #start()} sets it going. */
+    /** Creates the loop; call {@link #start()} to run it. */
     public Loop(String name, Step step, Clock clock) {
         this.step = step;
         this.clock = clock;
         this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
     }
 
-    /** Starts stepping; once. */
+    /** Starts the thread. Call it only once. */
     public Loop start() {
         thread.start();
         return this;
     }
 
-    /** Makes it step soon. Cheap; safe from any thread, also from within the step. */
+    /** Requests a step as soon as possible. Cheap and thread-safe, even within a step. */
     public void wake() {
         woken = true;
         LockSupport.unpark(thread);
@@ -72,13 +72,13 @@ public final class Loop implements AutoCloseable {
         }
     }
 
-    /** Ends after the current step, without waiting for it. */
+    /** Stops after the current step, without waiting for it. */
     public void stop() {
         stopped = true;
         LockSupport.unpark(thread);
     }
 
-    /** Ends after the current step; returns when it has ended or after five seconds. */
+    /** Stops after the current step, and waits up to five seconds for it. */
     @Override
     public void close() {
         stop();

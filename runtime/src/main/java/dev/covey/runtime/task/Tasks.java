@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Virtual threads and timers of one node. What a task throws is logged, never lost. Closing
- * interrupts what still runs; tasks given after closing are dropped. Safe from any thread.
+ * Runs background tasks and timers on virtual threads, and logs their failures. Closing interrupts
+ * running tasks and drops later ones. Thread-safe.
  */
 public final class Tasks implements Executor, AutoCloseable {
 
@@ -22,7 +22,7 @@ public final class Tasks implements Executor, AutoCloseable {
     private final ExecutorService heavy;
     private final ScheduledThreadPoolExecutor timer;
 
-    /** Threads whose names start with {@code name}. */
+    /** Creates a runner whose thread names start with {@code name}. */
     public Tasks(String name) {
         this.threads =
                 Executors.newThreadPerTaskExecutor(
@@ -44,8 +44,8 @@ public final class Tasks implements Executor, AutoCloseable {
     }
 
     /**
-     * Runs a task that computes or writes for seconds on a thread of the system: nobody takes a
-     * processor from a virtual one, so everybody else's answers would wait for it.
+     * Runs a long task on a platform thread. Virtual threads are not preempted, so there it would
+     * delay other work.
      */
     public void executeHeavy(Runnable task) {
         on(heavy, task);
@@ -78,14 +78,14 @@ public final class Tasks implements Executor, AutoCloseable {
         }
     }
 
-    /** Runs a task now and again, each time the delay after its last end, until cancelled. */
+    /** Runs a task now and then repeatedly with a fixed delay, until cancelled. */
     public Cancel every(Duration delay, Runnable task) {
         Repeat repeat = new Repeat(delay, task);
         execute(repeat);
         return repeat;
     }
 
-    /** Waits without doing anything; returns early, with the flag set, when interrupted. */
+    /** Sleeps; returns early with the interrupt flag set if interrupted. */
     public static void pause(Duration time) {
         try {
             Thread.sleep(time);
@@ -109,10 +109,10 @@ public final class Tasks implements Executor, AutoCloseable {
         }
     }
 
-    /** Stops something that was scheduled; harmless when repeated. */
+    /** An idempotent handle for cancelling a scheduled task. */
     @FunctionalInterface
     public interface Cancel {
-        /** Stops it. */
+        /** Cancels the task. */
         void cancel();
     }
 

@@ -1,9 +1,9 @@
 /**
- * Threads: the only place of the product that makes them.
+ * Threads, timers and retry delays. No other production package creates threads.
  *
- * <p>Logic lives in step machines, which have none; {@link dev.covey.runtime.task.Loop} is the thin
- * thread around one. What must block (HTTP handlers, drivers, effectors) runs on virtual threads
- * from {@link dev.covey.runtime.task.Tasks}.
+ * <p>Logic lives in state machines without threads, each driven by a {@link
+ * dev.covey.runtime.task.Loop}. Blocking work (HTTP handlers, drivers, effects) runs on virtual
+ * threads from {@link dev.covey.runtime.task.Tasks}.
  */
 @NullMarked
 package dev.covey.runtime.task;

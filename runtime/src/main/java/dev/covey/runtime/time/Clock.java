@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A machine's two clocks. Safe from any thread. */
+/** Provides monotonic and wall clock time, and can be replaced in tests. Thread-safe. */
 public interface Clock extends InstantSource {
 
     /**

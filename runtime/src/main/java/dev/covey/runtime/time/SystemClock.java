@@ -2,7 +2,7 @@ package dev.covey.runtime.time;
 
 import java.time.Instant;
 
-/** The clocks of the machine. */
+/** The production {@link Clock}, backed by the operating system's clocks. */
 final class SystemClock implements Clock {
 
     @Override

@@ -1,9 +1,8 @@
 /**
- * The clocks: the only place of the product that reads one.
+ * Access to time. No other production package reads the system clocks.
  *
- * <p>Leases, timeouts and intervals are judged by {@link dev.covey.runtime.time.Clock#nanos()},
- * which never steps. The wall clock serves display, certificates and, on the active master, cluster
- * time.
+ * <p>Leases, timeouts and intervals use the monotonic {@link dev.covey.runtime.time.Clock#nanos()}.
+ * The wall clock is for display, certificates and, on the active master, cluster time.
  */
 @NullMarked
 package dev.covey.runtime.time;

@@ -8,7 +8,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** The files of one member. Thread-safe; failures are {@link UncheckedIOException}s. */
+/**
+ * The on-disk layout of one database member: etcd's data, sockets and log. Thread-safe; failures
+ * are {@link UncheckedIOException}s.
+ */
 public record StoreDirectory(Path root) {
 
     /** Returns etcd's data directory. */

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
  */
 final class PeerConnection implements Closeable {
 
-    /** The sides take turns to send a {@link MemberStatus} behind its length. */
+    /** The sides take turns sending a length-prefixed {@link MemberStatus}. */
     static final int STATUS = 1;
 
     /** Any number of times, the caller names its process and a {@link Tunnel} follows. */
@@ -31,7 +31,7 @@ final class PeerConnection implements Closeable {
     private static final int MAX_STATUS_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
 
-    /** Generous, because a handshake that is given up has cost both sides for nothing. */
+    /** Generous, because an abandoned handshake wastes work on both sides. */
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The authenticated id of the other node. */

@@ -17,7 +17,9 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections from other members, and limits what strangers can hold. Thread-safe. */
+/**
+ * Accepts connections from other database members, and limits unauthenticated ones. Thread-safe.
+ */
 final class PeerListener implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);

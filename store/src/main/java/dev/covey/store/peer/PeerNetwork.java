@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a link to every other member and answers theirs. Thread-safe. */
+/**
+ * Maintains a link to every other database member and serves their incoming connections.
+ * Thread-safe.
+ */
 public final class PeerNetwork implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);

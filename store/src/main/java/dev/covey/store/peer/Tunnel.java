@@ -11,10 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 /**
- * Carries one of etcd's connections over a {@link PeerConnection}, as chunks behind their length.
- * An empty chunk ends a direction. After both have ended, the next tunnel can use the same TLS
- * connection: etcd dials again for every probe, and a handshake for each would swamp a busy
- * machine.
+ * Carries one of etcd's connections over a {@link PeerConnection}, as length-prefixed chunks. An
+ * empty chunk closes a direction. The next tunnel then reuses the TLS connection, because etcd
+ * reconnects for every probe and a handshake each time would overload a busy machine.
  */
 final class Tunnel implements Closeable {
 

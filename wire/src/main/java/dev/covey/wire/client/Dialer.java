@@ -2,15 +2,15 @@ package dev.covey.wire.client;
 
 import dev.covey.model.Endpoint;
 
-/** Opens connections to masters. Safe from any thread; nothing blocks. */
+/** Opens an agent's connections to masters. Non-blocking and thread-safe. */
 @FunctionalInterface
 public interface Dialer {
 
     /**
-     * Begins a connection and returns before it stands. What is sent meanwhile waits; if it never
-     * stands, the listener hears that it closed.
+     * Starts connecting and returns immediately. Messages are queued until the connection is
+     * established; a failure is reported to the listener as a close.
      *
-     * @param master node id that the answering master must prove
+     * @param master the node id that the master's certificate must have
      */
     Line dial(String master, Endpoint address, Listener listener);
 }

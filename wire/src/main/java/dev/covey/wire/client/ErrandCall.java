@@ -11,13 +11,13 @@ import io.grpc.stub.StreamObserver;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The call in which this node answers an errand. */
+/** The gRPC call in which an agent replies to a master's node request. */
 final class ErrandCall implements ClientResponseObserver<Said, Told> {
 
     private @Nullable Exchange<Told, Said> exchange;
     private @Nullable StreamObserver<Told> hearing;
 
-    /** Begins a call on a session's channel. */
+    /** Starts a call on a session's channel. */
     static Exchange<Told, Said> on(ManagedChannel channel) {
         ErrandCall call = new ErrandCall();
         var _ = ErrandsGrpc.newStub(channel).answer(call);
@@ -46,7 +46,7 @@ final class ErrandCall implements ClientResponseObserver<Said, Told> {
         hearing().onError(failure);
     }
 
-    /** The master has ended the whole call. */
+    /** The master has closed the call in both directions. */
     @Override
     public void onCompleted() {
         Objects.requireNonNull(exchange).lost();

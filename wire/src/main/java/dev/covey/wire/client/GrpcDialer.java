@@ -28,10 +28,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** Dials over gRPC with mutual TLS. One thread serves all connections. */
+/**
+ * Opens agent sessions and link streams to other nodes over gRPC with mutual TLS. One thread serves
+ * all connections.
+ */
 public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
 
-    /** The largest message of a master, bytes. */
+    /** The maximum size of a message from a master, in bytes. */
     public static final int MOST_BYTES = 4 << 20;
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -41,10 +44,10 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
     private final EventLoopGroup group;
 
     /**
-     * A dialer.
+     * Creates a dialer.
      *
-     * @param tls asked for every connection, so that no session is ever resumed; its trust manager
-     *     is given the master's node id as the name of the host
+     * @param tls called for every connection, so that no TLS session is resumed; its trust manager
+     *     receives the master's node id as the host name
      * @param executor runs the listeners
      */
     public GrpcDialer(Supplier<SSLContext> tls, Executor executor) {
@@ -78,8 +81,7 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .maxInboundMessageSize(MOST_BYTES)
                 .executor(executor)
-                // Masters are dialled as they are listed, whatever proxy is set around
-                // here.
+                // Dial masters directly, ignoring any configured proxy.
                 .proxyDetector(target -> null)
                 .disableRetry()
                 .build();
@@ -103,7 +105,7 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
                 false);
     }
 
-    /** Ends all connections; their listeners hear of it or not. */
+    /** Closes all connections. Their listeners may not be notified. */
     @Override
     public void close() {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);

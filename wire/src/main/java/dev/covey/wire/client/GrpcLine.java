@@ -7,7 +7,7 @@ import dev.covey.wire.v1.Told;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 
-/** A session's stream on a channel of its own. */
+/** An agent's session stream to a master, on its own gRPC channel. */
 final class GrpcLine implements Line {
 
     private final ManagedChannel channel;
@@ -19,7 +19,7 @@ final class GrpcLine implements Line {
         this.out = out;
     }
 
-    // A stream takes one call at a time; the caller may have several threads.
+    // Synchronized because gRPC streams are not thread-safe.
     @Override
     public synchronized void send(FromAgent message) {
         if (closed) {

@@ -5,15 +5,17 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
 
-/** A connection to a master. Safe from any thread; nothing blocks. */
+/**
+ * The stream on which an agent sends session messages to a master. Non-blocking and thread-safe.
+ */
 public interface Line {
 
-    /** Sends in order. What cannot go out is lost together with the connection. */
+    /** Sends a message, in order. Unsent messages are lost if the connection fails. */
     void send(FromAgent message);
 
-    /** Begins the answer to an errand of this master; who calls it closes it. */
+    /** Opens a stream for replying to a node request from this master. The caller closes it. */
     Exchange<Told, Said> answer();
 
-    /** Ends the connection at once. Harmless when repeated. */
+    /** Closes the connection immediately. Idempotent. */
     void close();
 }

@@ -2,17 +2,18 @@ package dev.covey.wire.client;
 
 import dev.covey.wire.v1.FromMaster;
 
-/** Hears what a master says, one call at a time, from threads of the connection. */
+/**
+ * Receives a master's messages on an agent. Calls come one at a time, on the connection's threads.
+ */
 public interface Listener {
 
-    /** The master said something. */
+    /** Handles a message from the master. */
     void heard(FromMaster message);
 
     /**
-     * The connection is gone, or never stood; nothing more comes. Called once, also after an own
-     * close.
+     * Called once when the connection closes or fails to open, even after a local close.
      *
-     * @param why for people
+     * @param why a human-readable reason
      */
     void closed(String why);
 }

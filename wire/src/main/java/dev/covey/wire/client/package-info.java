@@ -1,7 +1,6 @@
 /**
- * The agents' end of the agents' port: connections out to a master that is known by its node id.
- * What is said over them is the business of the caller; this package neither repeats nor remembers
- * anything.
+ * The client with which agents connect to a master, authenticated by its node id. It only
+ * transports messages; retries and state are up to the caller.
  */
 @NullMarked
 package dev.covey.wire.client;

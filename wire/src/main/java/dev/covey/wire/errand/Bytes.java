@@ -4,17 +4,17 @@ import com.google.protobuf.ByteString;
 import dev.covey.wire.v1.Told;
 import java.nio.ByteBuffer;
 
-/** The bytes in messages, for those who need not know how messages are encoded. */
+/** Converts the byte payloads of node requests for callers that do not depend on protobuf. */
 public final class Bytes {
 
     private Bytes() {}
 
-    /** A view that cannot be written to: nothing is copied. */
+    /** Returns a read-only view without copying. */
     public static ByteBuffer of(ByteString bytes) {
         return bytes.asReadOnlyByteBuffer();
     }
 
-    /** What was typed, as a message. */
+    /** Wraps a command's standard input in a message. */
     public static Told.Builder typed(byte[] input) {
         return Told.newBuilder().setInput(ByteString.copyFrom(input));
     }

@@ -9,31 +9,31 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One end of a stream in both directions. Neither end gets ahead of the other by more than some
- * messages. Safe for use by many threads; its methods wait.
+ * A blocking interface to one end of a bidirectional gRPC stream, with back-pressure. Masters and
+ * agents use it for node requests. Thread-safe.
  *
- * @param <I> what comes in
- * @param <O> what goes out
+ * @param <I> the type of incoming messages
+ * @param <O> the type of outgoing messages
  */
 public final class Exchange<I, O> implements AutoCloseable {
 
-    /** How many messages may come in before they are asked for. */
+    /** The number of incoming messages that are buffered before they are read. */
     public static final int AHEAD = 8;
 
     private static final long LOOK_MILLIS = 1_000;
 
     private final CallStreamObserver<O> out;
 
-    /** Nothing stands for the end. */
+    /** An empty element marks the end of the stream. */
     private final BlockingQueue<Optional<I>> arrived = new LinkedBlockingQueue<>();
 
     private volatile boolean over;
     private boolean closed;
 
     /**
-     * An end of a stream that lets {@link #AHEAD} messages in by itself.
+     * Wraps a call on which the caller requests the first {@link #AHEAD} messages.
      *
-     * @param out the other direction
+     * @param out the outgoing direction
      */
     public Exchange(CallStreamObserver<O> out) {
         this.out = out;
@@ -44,7 +44,7 @@ public final class Exchange<I, O> implements AutoCloseable {
         notifyAll();
     }
 
-    /** What the transport is to call. */
+    /** Returns the observer to which gRPC delivers incoming messages. */
     public StreamObserver<I> hearing() {
         return new StreamObserver<>() {
             @Override
@@ -64,14 +64,14 @@ public final class Exchange<I, O> implements AutoCloseable {
         };
     }
 
-    /** The connection is gone in both directions. */
+    /** Marks both directions as disconnected. */
     public synchronized void lost() {
         closed = true;
         arrived.add(Optional.empty());
         notifyAll();
     }
 
-    /** The next message; empty if none comes in time or nothing comes any more. */
+    /** Returns the next message; empty on timeout or at the end of the stream. */
     public Optional<I> next(Duration within) throws InterruptedException {
         Optional<I> next = over ? null : arrived.poll(within.toMillis(), TimeUnit.MILLISECONDS);
         if (next == null) {
@@ -85,17 +85,17 @@ public final class Exchange<I, O> implements AutoCloseable {
         return next;
     }
 
-    /** Whether {@link #next} has come to the end. */
+    /** Returns whether {@link #next} has reached the end of the stream. */
     public boolean isOver() {
         return over;
     }
 
-    /** Whether nobody is at the other end any more. */
+    /** Returns whether the stream is closed or disconnected. */
     public synchronized boolean isLost() {
         return closed;
     }
 
-    /** Sends; waits while the other end takes nothing. False if it is gone. */
+    /** Sends a message, blocking under back-pressure. Returns false if the stream is closed. */
     public synchronized boolean send(O message) throws InterruptedException {
         while (!closed && !out.isReady()) {
             wait(LOOK_MILLIS);
@@ -106,7 +106,7 @@ public final class Exchange<I, O> implements AutoCloseable {
         return !closed;
     }
 
-    /** Nothing is sent any more. Harmless when repeated. */
+    /** Closes the outgoing direction. Idempotent. */
     @Override
     public synchronized void close() {
         if (!closed) {

@@ -1,6 +1,6 @@
 /**
- * Two-way streams as calls that wait, for threads that may: the answers to errands. Both ends use
- * the same class.
+ * Provides the blocking bidirectional streams that carry node requests' input and output. Masters
+ * and agents use the same class.
  */
 @NullMarked
 package dev.covey.wire.errand;

@@ -5,7 +5,7 @@ import dev.covey.wire.v1.Frame;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The hearing half of a stream. */
+/** Delivers the frames of a link's gRPC stream to a listener, and reports its close once. */
 public final class Frames implements StreamObserver<Frame> {
 
     private final Path.Hearer hearer;
@@ -13,9 +13,9 @@ public final class Frames implements StreamObserver<Frame> {
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**
-     * Passes on what comes.
+     * Creates an observer.
      *
-     * @param end frees what the stream stood on
+     * @param end releases the stream's resources
      */
     public Frames(Path.Hearer hearer, Runnable end) {
         this.hearer = hearer;

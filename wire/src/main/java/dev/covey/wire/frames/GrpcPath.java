@@ -5,7 +5,8 @@ import dev.covey.wire.v1.Frame;
 import io.grpc.stub.StreamObserver;
 
 /**
- * A path on a stream. A stream takes one call at a time; those who use a path have many threads.
+ * Sends a link's frames on a gRPC stream. It serializes calls, because gRPC streams are not
+ * thread-safe.
  */
 public final class GrpcPath implements Path {
 
@@ -14,9 +15,9 @@ public final class GrpcPath implements Path {
     private boolean closed;
 
     /**
-     * The sending half of a stream.
+     * Wraps the outgoing direction of a stream.
      *
-     * @param end ends the stream in both directions; harmless when repeated
+     * @param end closes both directions; must be idempotent
      */
     public GrpcPath(StreamObserver<Frame> out, Runnable end) {
         this.out = out;
@@ -31,7 +32,7 @@ public final class GrpcPath implements Path {
         try {
             out.onNext(frame);
         } catch (IllegalStateException e) {
-            closed = true; // it ended at this moment, which the hearer is told
+            closed = true; // it has just closed; the listener is notified
         }
     }
 

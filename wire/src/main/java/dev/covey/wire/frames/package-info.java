@@ -1,4 +1,6 @@
-/** The paths of {@link dev.covey.wire.link} as gRPC's streams, the same at both ends. */
+/**
+ * Implements the link streams of {@link dev.covey.wire.link} on gRPC, for both client and server.
+ */
 @NullMarked
 package dev.covey.wire.frames;
 

@@ -15,12 +15,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of all connections that the links between two nodes carry. Sends on one path; when it is
- * given another, all that has no receipt goes there again. Safe for use by many threads.
+ * Multiplexes all forwarded connections between two nodes onto the active link. When the link
+ * changes, it resends all unacknowledged parcels. Thread-safe.
  */
 final class Bundle {
 
-    /** The most connections at once. */
+    /** The maximum number of concurrent connections. */
     static final int MOST_FLOWS = 256;
 
     private static final int REMEMBERED = 1024;
@@ -31,15 +31,15 @@ final class Bundle {
     private final AtomicReference<@Nullable Path> carrying = new AtomicReference<>();
 
     /**
-     * No connection yet.
+     * Creates a multiplexer.
      *
-     * @param begun is told of connections that the other end begins; must not block
+     * @param begun called for each connection that the peer opens; must not block
      */
     Bundle(BiConsumer<Bundle, Flow> begun) {
         this.begun = begun;
     }
 
-    /** What ended last: a late parcel of it must not begin it again. */
+    /** Recently closed flows, which a late parcel must not reopen. */
     private static final class Recent extends LinkedHashMap<Long, Boolean> {
         private static final long serialVersionUID = 1;
 
@@ -49,17 +49,17 @@ final class Bundle {
         }
     }
 
-    /** Begins a connection at this end; false if there are too many. */
+    /** Registers a locally opened connection; returns false if there are too many. */
     synchronized boolean begin(Flow flow) {
         return flows.size() < MOST_FLOWS && flows.put(flow.id(), flow) == null;
     }
 
-    /** The path on which is sent now. */
+    /** Returns the stream that is currently used for sending. */
     Optional<Path> carrying() {
         return Optional.ofNullable(carrying.get());
     }
 
-    /** Sends on another path from now on, and there once more what may be lost. */
+    /** Switches to another stream and resends all unacknowledged parcels on it. */
     void carry(Path path) {
         if (!path.equals(carrying.getAndSet(path))) {
             for (Flow flow : flows.values()) {
@@ -69,17 +69,17 @@ final class Bundle {
         }
     }
 
-    /** This path is gone; says whether it was the one on which was sent. */
+    /** Handles a closed stream and returns whether it was the active one. */
     boolean lost(Path path) {
         return carrying.compareAndSet(path, null);
     }
 
-    /** Sends something; waits while too much is under way. */
+    /** Sends data, blocking while the flow's window is full. */
     void give(Flow flow, ByteString content, Parcel.End end) throws InterruptedException {
         flow.give(content, end).map(Bundle::frame).ifPresent(this::send);
     }
 
-    /** Says how much of a connection has been passed on. */
+    /** Acknowledges the parcels that a flow has delivered. */
     void receipt(Flow flow) {
         Receipt.Builder receipt =
                 Receipt.newBuilder().setFlow(flow.id()).setNumber(flow.passedOn());
@@ -95,7 +95,7 @@ final class Bundle {
         return Frame.newBuilder().setParcel(parcel).build();
     }
 
-    /** The other end sent a parcel, on whatever path. */
+    /** Handles a parcel received on any link. */
     void arrived(Parcel parcel) {
         long id = parcel.getFlow();
         if (parcel.getEnd() == Parcel.End.BROKEN) {
@@ -120,7 +120,7 @@ final class Bundle {
         return Optional.ofNullable(flow);
     }
 
-    /** The other end has passed something on. */
+    /** Handles an acknowledgement from the peer. */
     void receipted(Receipt receipt) {
         Flow flow = flows.get(receipt.getFlow());
         if (flow != null) {
@@ -129,7 +129,7 @@ final class Bundle {
         }
     }
 
-    /** Breaks a connection off at both ends. */
+    /** Aborts a connection at both ends. */
     void breakOff(Flow flow) {
         end(flow);
         sayBroken(flow.id());
@@ -139,7 +139,7 @@ final class Bundle {
         send(frame(Parcel.newBuilder().setFlow(flow).setEnd(Parcel.End.BROKEN).build()));
     }
 
-    /** Nobody is there any more: all connections break at this end. */
+    /** Aborts all connections locally, because the peer is gone. */
     void breakAll() {
         flows.values().forEach(this::end);
     }

@@ -17,15 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a path on every link of another node, and carries connections to it over the best one that
- * answers: over another within a moment when that one falls silent, and back when it has done well
- * for a while. Safe for use by many threads.
+ * Forwards connections to another node over the best of its healthy links. It keeps a stream open
+ * on every link, fails over when the active one stops responding, and fails back once a better one
+ * is stable. Thread-safe.
  */
 public final class Carrier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Carrier.class);
 
-    /** How long a better link must answer before it is used again: one that flaps is left alone. */
+    /** How long a better link must be healthy before failing back, to avoid flapping. */
     private static final Duration HOLD = Duration.ofSeconds(5);
 
     private final String node;
@@ -36,20 +36,20 @@ public final class Carrier implements AutoCloseable {
     private String process = "";
     private long flows;
 
-    /** Opens paths. Nothing blocks. */
+    /** Opens link streams without blocking. */
     @FunctionalInterface
     public interface Dialer {
-        /** Begins a connection to the link's end that a node must prove to be at. */
+        /** Starts connecting to an address, where the peer must authenticate as {@code node}. */
         Path dial(String node, Endpoint address, Path.Hearer hearer);
     }
 
     /**
-     * What a carrier works with.
+     * The client's dependencies.
      *
-     * @param threads for connections: two each, blocked as long as it lives
-     * @param nanos monotonic
-     * @param process random, the same as long as this process lives
-     * @param silence a link that answers within this is never taken for dead
+     * @param threads each connection blocks two for its lifetime
+     * @param nanos a monotonic clock
+     * @param process a random id of this process
+     * @param silence the minimum time without a response before a link counts as down
      */
     public record Means(
             Dialer dialer,
@@ -58,13 +58,13 @@ public final class Carrier implements AutoCloseable {
             String process,
             Supplier<Duration> silence) {}
 
-    /** Knows no link of the node yet. */
+    /** Creates a client without links; see {@link #follow}. */
     public Carrier(String node, Means means) {
         this.node = node;
         this.means = means;
     }
 
-    /** Says where the node's links end now, best first. Connections outlive the change. */
+    /** Sets the addresses of the node's links, best first. Connections survive the change. */
     public synchronized void follow(List<Endpoint> addresses) {
         List<Way> before = ways;
         ways =
@@ -81,7 +81,7 @@ public final class Carrier implements AutoCloseable {
                 .forEach(way -> way.path().ifPresent(Path::close));
     }
 
-    /** Beats once on every link, and opens what is to be opened. To be called steadily. */
+    /** Sends a heartbeat on every link and redials closed ones. Call it periodically. */
     public synchronized void beat() {
         long now = means.nanos.getAsLong();
         for (Way way : ways) {
@@ -101,7 +101,7 @@ public final class Carrier implements AutoCloseable {
         path.send(hello(means.process));
     }
 
-    /** The first frame of a path. */
+    /** Returns the first frame of a stream. */
     static Frame hello(String process) {
         return Frame.newBuilder().setHello(Hello.newBuilder().setProcess(process)).build();
     }
@@ -122,13 +122,13 @@ public final class Carrier implements AutoCloseable {
 
     private void carry(Way way, long now) {
         LOG.debug("node {} is reached over {}", node, way.address());
-        way.beat(true, now); // so that the other end sends there, too
+        way.beat(true, now); // makes the peer switch too
         way.path().ifPresent(bundle::carry);
     }
 
     private synchronized void greeted(Way way, String other) {
         if (!process.isEmpty() && !process.equals(other)) {
-            bundle.breakAll(); // it was started again and knows of nothing
+            bundle.breakAll(); // the peer restarted and lost its flows
         }
         process = other;
         long now = means.nanos.getAsLong();
@@ -151,7 +151,7 @@ public final class Carrier implements AutoCloseable {
         }
     }
 
-    /** Where on this machine connections to a door of the node are taken. */
+    /** Returns the loopback address that forwards to a service of the node. */
     public synchronized Endpoint at(Door door) throws IOException {
         LocalDoor open = doors.get(door);
         if (open == null) {
@@ -170,7 +170,7 @@ public final class Carrier implements AutoCloseable {
         }
     }
 
-    /** How each link does, best first. */
+    /** Returns the health of each link, best first. */
     public synchronized List<Sight> sights() {
         long now = means.nanos.getAsLong();
         return ways.stream().map(way -> way.sight(isCarrying(way), now)).toList();
@@ -204,7 +204,7 @@ public final class Carrier implements AutoCloseable {
 
         @Override
         public void closed() {
-            synchronized (Carrier.this) { // the path is known once it is opened
+            synchronized (Carrier.this) { // waits for open() to set the stream
                 path.ifPresent(gone -> Carrier.this.closed(way, gone));
             }
         }

@@ -3,11 +3,11 @@ package dev.covey.wire.link;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where a carried connection leads on the other node. */
+/** The services of another node to which connections can be forwarded over its links. */
 public enum Door {
-    /** The agents' port of a master. */
+    /** A master's agent port. */
     AGENTS(1),
-    /** The port of the masters' group. */
+    /** The Raft port. */
     GROUP(2),
     /** A master's API. */
     API(3);
@@ -18,12 +18,12 @@ public enum Door {
         this.number = number;
     }
 
-    /** As it is written in a parcel. */
+    /** Returns the number that identifies the service in a parcel. */
     int number() {
         return number;
     }
 
-    /** The door with a number; empty for one that this version does not know. */
+    /** Returns the service with a number; empty if this version does not know it. */
     static Optional<Door> of(int number) {
         return Arrays.stream(values()).filter(door -> door.number == number).findFirst();
     }

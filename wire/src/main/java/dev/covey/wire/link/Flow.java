@@ -12,16 +12,16 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * One end of a connection that several links carry: what one end gives the other takes, once and in
- * order. Numbers and receipts are those of TCP (RFC 9293, 3.4); nothing is sent again by time,
- * because a link loses nothing while it lives. Safe for use by many threads.
+ * One end of a forwarded connection, which delivers data once and in order across link changes.
+ * Sequence numbers and acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission
+ * timer, because an open link is reliable. Thread-safe.
  */
 final class Flow {
 
-    /** The most bytes in one parcel. */
+    /** The maximum payload of a parcel in bytes. */
     static final int PARCEL = 32 << 10;
 
-    /** The most parcels under way: with it a sender waits, and a receiver is never flooded. */
+    /** The maximum number of parcels in flight. It applies back-pressure to the sender. */
     static final int WINDOW = 32;
 
     private final long id;
@@ -37,10 +37,10 @@ final class Flow {
     private boolean over;
 
     /**
-     * A connection that begins.
+     * Creates a flow.
      *
-     * @param id names it at both ends
-     * @param door where it leads
+     * @param id identifies it at both ends
+     * @param door the number of the target service
      */
     Flow(long id, int door) {
         this.id = id;
@@ -55,7 +55,9 @@ final class Flow {
         return door;
     }
 
-    /** Numbers a parcel and keeps it; waits while too many are under way. Empty once it is over. */
+    /**
+     * Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed.
+     */
     synchronized Optional<Parcel> give(ByteString content, Parcel.End end)
             throws InterruptedException {
         while (underWay.size() >= WINDOW && !over) {
@@ -77,7 +79,7 @@ final class Flow {
         return Optional.of(parcel);
     }
 
-    /** The other end has passed on all parcels up to this one. */
+    /** Drops the parcels that the peer has acknowledged, up to this number. */
     synchronized void receipted(long number) {
         while (!underWay.isEmpty() && underWay.getFirst().getNumber() <= number) {
             underWay.removeFirst();
@@ -85,15 +87,15 @@ final class Flow {
         notifyAll();
     }
 
-    /** What has no receipt, in order: another link must bring it. */
+    /** Returns the unacknowledged parcels in order, for resending on another link. */
     synchronized List<Parcel> underWay() {
         return List.copyOf(underWay);
     }
 
-    /** Takes a parcel, in whatever order they come; false if the other end breaks the rules. */
+    /** Accepts a parcel in any order. Returns false if the peer violates the protocol. */
     synchronized boolean arrive(Parcel parcel) {
         if (parcel.getNumber() <= inOrder) {
-            return true; // it came twice
+            return true; // duplicate
         }
         if (parcel.getNumber() > passedOn + WINDOW || parcel.getContent().size() > PARCEL) {
             return false;
@@ -108,33 +110,33 @@ final class Flow {
         return true;
     }
 
-    /** The next parcel; waits for it. */
+    /** Waits for the next parcel and returns it. */
     Parcel next() throws InterruptedException {
         return arrived.take();
     }
 
-    /** A parcel from {@link #next()} has been passed on. */
+    /** Marks a parcel from {@link #next()} as delivered. */
     synchronized void passedOn(Parcel parcel) {
         passedOn = parcel.getNumber();
         passedLast |= parcel.getEnd() == Parcel.End.LAST;
     }
 
-    /** Whether both ends have had all that the other had to say. */
+    /** Returns whether both directions are finished and fully delivered. */
     synchronized boolean isDone() {
         return gaveLast && passedLast && underWay.isEmpty();
     }
 
-    /** Up to which parcel all have been passed on. */
+    /** Returns the number of the last delivered parcel. */
     synchronized long passedOn() {
         return passedOn;
     }
 
-    /** Whether nothing waits to be passed on, so that a receipt is worth its way. */
+    /** Returns whether no parcel awaits delivery, so that an acknowledgement is due. */
     boolean isIdle() {
         return arrived.isEmpty();
     }
 
-    /** Ends it at this end at once: who waits goes on, and hears that it is broken. */
+    /** Aborts the flow locally and wakes blocked threads. */
     synchronized void breakOff() {
         over = true;
         underWay.clear();

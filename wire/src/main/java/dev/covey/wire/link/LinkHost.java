@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the paths that other nodes open, and leads the connections on them to doors of this node.
- * Safe for use by many threads.
+ * Accepts link streams from other nodes and forwards the connections on them to this node's
+ * services. Thread-safe.
  */
 public final class LinkHost {
 
@@ -31,15 +31,15 @@ public final class LinkHost {
 
     private record Caller(String node, String process) {}
 
-    /** All paths of one process of another node. */
+    /** All streams from one process of another node. */
     private record Taken(Bundle bundle, Set<Path> paths) {}
 
     /**
-     * Takes nothing yet.
+     * Creates a server.
      *
-     * @param doors where this node listens, as it is reached from itself
-     * @param threads for connections: two each, blocked as long as it lives
-     * @param process random, the same as long as this process lives
+     * @param doors the local addresses of this node's services
+     * @param threads each connection blocks two for its lifetime
+     * @param process a random id of this process
      */
     public LinkHost(Map<Door, Endpoint> doors, Executor threads, String process) {
         this.doors = Map.copyOf(doors);
@@ -47,7 +47,7 @@ public final class LinkHost {
         this.process = process;
     }
 
-    /** Another node, which has proven who it is, has opened a path; returns who is to hear it. */
+    /** Accepts a stream from an authenticated node and returns the listener for its frames. */
     public Path.Hearer opened(String node, Path path) {
         return new Hearing(node, path);
     }

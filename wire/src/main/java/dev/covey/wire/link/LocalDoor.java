@@ -10,21 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A port of loopback that takes connections for another node. What is said over them is encrypted
- * from end to end, so it does not matter who else on this machine dials it.
+ * Accepts connections on a loopback port for forwarding to another node. They are encrypted end to
+ * end, so other local users gain nothing by connecting.
  */
 record LocalDoor(ServerSocket socket) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalDoor.class);
     private static final int WAITING = 16;
 
-    /** Gets a connection, and answers for it. */
+    /** Takes ownership of an accepted socket. */
     @FunctionalInterface
     interface Taker {
         void take(Socket socket) throws IOException;
     }
 
-    /** Listens, on a thread of these. */
+    /** Starts listening on a free port, using one of {@code threads}. */
     static LocalDoor open(Taker taker, Executor threads) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         LocalDoor door = new LocalDoor(new ServerSocket(0, WAITING, loopback));

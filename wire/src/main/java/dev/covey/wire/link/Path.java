@@ -2,22 +2,22 @@ package dev.covey.wire.link;
 
 import dev.covey.wire.v1.Frame;
 
-/** The connection over one link. Safe from any thread; nothing blocks. */
+/** A stream of frames between two nodes over one link. Non-blocking and thread-safe. */
 public interface Path {
 
-    /** Sends in order. What cannot go out is lost together with the connection. */
+    /** Sends a frame, in order. Unsent frames are lost if the connection fails. */
     void send(Frame frame);
 
-    /** Ends the connection. Harmless when repeated. */
+    /** Closes the connection. Idempotent. */
     void close();
 
-    /** Hears what the other end sends, one call at a time, from threads of the connection. */
+    /** Receives the peer's frames. Calls come one at a time, on the connection's threads. */
     interface Hearer {
 
-        /** The other end sent something. Must not block. */
+        /** Handles a frame. Must not block. */
         void heard(Frame frame);
 
-        /** The connection is gone, or never stood. Called once, also after an own close. */
+        /** Called once when the connection closes or fails to open, even after a local close. */
         void closed();
     }
 }

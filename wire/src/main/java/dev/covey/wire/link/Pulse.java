@@ -6,15 +6,15 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * How one link does, by the beats that come back. Times are nanoseconds of a monotonic clock. Not
- * for use by several threads at once.
+ * Estimates a link's round-trip time and share of late responses from its heartbeats. Times are
+ * monotonic nanoseconds. Not thread-safe.
  */
 final class Pulse {
 
     /** Weight of the newest round trip: RFC 6298, 2.3. */
     private static final double NEWEST = 1.0 / 8;
 
-    /** Weight of the newest beat in the share of late ones: about the last hundred count. */
+    /** Weight of the newest heartbeat in the late share, which covers about the last hundred. */
     private static final double NEWEST_LATE = 1.0 / 100;
 
     private record Beat(long number, long at) {}
@@ -26,21 +26,23 @@ final class Pulse {
     private double late;
 
     /**
-     * Nothing was heard yet.
+     * Creates an estimator.
      *
-     * @param least a link that answers within this is never silent
+     * @param least the minimum time before a response is overdue
      */
     Pulse(Supplier<Duration> least) {
         this.least = least;
     }
 
-    /** A beat goes out; returns its number. */
+    /** Records a sent heartbeat and returns its number. */
     long ask(long now) {
         open.add(new Beat(++last, now));
         return last;
     }
 
-    /** A beat came back; with it all before it: a link keeps their order. */
+    /**
+     * Records the response to a heartbeat and to all earlier ones, since a link preserves order.
+     */
     void answered(long number, long now) {
         while (!open.isEmpty() && open.getFirst().number <= number) {
             long took = now - open.removeFirst().at;
@@ -49,12 +51,12 @@ final class Pulse {
         }
     }
 
-    /** For how long the oldest beat without an answer has been away, nanoseconds. */
+    /** Returns the age of the oldest unanswered heartbeat in nanoseconds. */
     long silence(long now) {
         return open.isEmpty() ? 0 : now - open.getFirst().at;
     }
 
-    /** Whether an answer is overdue. */
+    /** Returns whether a response is overdue. */
     boolean isSilent(long now) {
         return silence(now) > limit();
     }
@@ -63,12 +65,12 @@ final class Pulse {
         return Math.max(least.get().toNanos(), (long) (4 * roundTrip));
     }
 
-    /** A beat to the other end and back; zero if none came back yet. */
+    /** Returns the smoothed round-trip time; zero before the first response. */
     Duration roundTrip() {
         return Duration.ofNanos((long) roundTrip);
     }
 
-    /** The share of beats that came back too late or not at all, 0-1. */
+    /** Returns the share of heartbeats that were answered late or never, 0-1. */
     double late(long now) {
         return isSilent(now) ? 1 : late;
     }

@@ -11,17 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves what a local socket reads into a flow, and what the flow brings into the socket. Blocks two
- * threads as long as the connection lives.
+ * Copies data in both directions between a local socket and a {@link Flow}. It blocks two threads
+ * for the lifetime of the connection.
  */
 record Pump(Socket socket, Flow flow, Bundle bundle) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pump.class);
 
-    /** A receipt for each so many parcels, while they come without a pause. */
+    /** The number of parcels per acknowledgement during a continuous transfer. */
     private static final int RECEIPT_EACH = Flow.WINDOW / 4;
 
-    /** Begins, on two threads of these. */
+    /** Starts copying on two threads. */
     void start(Executor threads) {
         threads.execute(() -> guarded(this::read));
         threads.execute(() -> guarded(this::write));
@@ -74,7 +74,7 @@ record Pump(Socket socket, Flow flow, Bundle bundle) {
         }
     }
 
-    /** Closes a socket that is of no use any more either way. */
+    /** Closes a socket, ignoring errors. */
     static void close(Socket socket) {
         try {
             socket.close();

@@ -4,12 +4,12 @@ import dev.covey.model.Endpoint;
 import java.time.Duration;
 
 /**
- * How one link to another node does.
+ * The measured health of one link to another node.
  *
- * @param well whether the other node answers on it
- * @param carries whether connections go over it now
- * @param roundTrip to the other node and back; zero if it never answered
- * @param late the share of beats that were answered late or never, 0-1, of about the last hundred
+ * @param well whether the node responds on it
+ * @param carries whether connections currently use it
+ * @param roundTrip the round-trip time; zero if the node never responded
+ * @param late the share of about the last hundred heartbeats that were answered late or never, 0-1
  */
 public record Sight(
         Endpoint address, boolean well, boolean carries, Duration roundTrip, double late) {}

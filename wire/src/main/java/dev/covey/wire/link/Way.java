@@ -8,13 +8,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One link of another node: dialled, watched, and dialled again. For one thread at a time. */
+/**
+ * Tracks the stream and health of one link to another node, and decides when to redial. Not
+ * thread-safe.
+ */
 final class Way {
 
-    /** A path that says nothing for so long is dialled again. */
+    /** A stream that does not respond for this long is redialled. */
     private static final long GIVEN_UP = Duration.ofSeconds(5).toNanos();
 
-    /** Between attempts. */
+    /** The delay between attempts. */
     private static final long AGAIN = Duration.ofSeconds(1).toNanos();
 
     private final Endpoint address;
@@ -36,12 +39,12 @@ final class Way {
         return address;
     }
 
-    /** Whether a path is to be opened now. */
+    /** Returns whether to dial now. */
     boolean isDue(long now) {
         return path == null && (!failed || now - dialled > AGAIN);
     }
 
-    /** A path was opened, and may yet fail. */
+    /** Records a dialled stream, which may still fail to connect. */
     void opened(Path opened, long now) {
         path = opened;
         pulse = new Pulse(least);
@@ -57,26 +60,26 @@ final class Way {
         return other.equals(path);
     }
 
-    /** The other end has said hello. */
+    /** Records the peer's hello frame. */
     void greeted(long now) {
         greeted = true;
         failed = false;
         wellSince = now;
     }
 
-    /** Whether there is no path, and the last attempt came to nothing. */
+    /** Returns whether there is no stream and the last one failed. */
     boolean hasFailed() {
         return path == null && failed;
     }
 
-    /** The path is gone. */
+    /** Records that the stream has closed. */
     void closed() {
         path = null;
         greeted = false;
         failed = true;
     }
 
-    /** Beats once; gives the path up if nobody has answered for long. */
+    /** Sends a heartbeat, or closes the stream if it has timed out. */
     void beat(boolean carries, long now) {
         Path open = path;
         if (open == null) {
@@ -87,7 +90,7 @@ final class Way {
         }
         if (greeted ? pulse.silence(now) > GIVEN_UP : now - dialled > GIVEN_UP) {
             open.close();
-        } else if (greeted) { // before, it would measure how long a connection takes
+        } else if (greeted) { // an earlier one would include the connect time
             open.send(beat(pulse.ask(now), carries));
         }
     }
@@ -102,17 +105,17 @@ final class Way {
         pulse.answered(number, now);
     }
 
-    /** Whether the other end answers on it in time. */
+    /** Returns whether the peer responds in time. */
     boolean isWell(long now) {
         return greeted && !pulse.isSilent(now);
     }
 
-    /** Whether it has been well for so long. */
+    /** Returns whether the link has been healthy for longer than {@code span}. */
     boolean isWellFor(Duration span, long now) {
         return isWell(now) && now - wellSince > span.toNanos();
     }
 
-    /** What people see of it. */
+    /** Returns the link's health for display. */
     Sight sight(boolean carries, long now) {
         return new Sight(address, isWell(now), carries, pulse.roundTrip(), pulse.late(now));
     }

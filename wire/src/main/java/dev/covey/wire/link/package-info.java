@@ -1,9 +1,9 @@
 /**
- * Carries connections between two nodes over all links between them, so that a link that dies
- * breaks none. Each link is a connection of its own that is reliable while it lives; what is added
- * are numbers, receipts and a choice, much as Multipath TCP (RFC 8684) does it in the kernel. A
- * carried connection begins at the other end with its first byte, which with TLS comes from who
- * dials. This package knows neither gRPC nor clocks: it is given paths, threads and the time.
+ * Forwards connections between two nodes over redundant links, so that they survive a link failure.
+ * Each link is a reliable stream; this package adds sequence numbers, acknowledgements and link
+ * selection, much like Multipath TCP (RFC 8684). A connection opens at the peer with its first
+ * byte, which in TLS comes from the client. Streams, threads and time are injected, so the package
+ * depends on neither gRPC nor a clock.
  */
 @NullMarked
 package dev.covey.wire.link;

@@ -4,10 +4,10 @@ import dev.covey.wire.errand.Exchange;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
 
-/** Receives what nodes answer to errands. */
+/** Receives, on a master, the streams in which agents reply to node requests. */
 @FunctionalInterface
 public interface Answers {
 
-    /** A node has begun to speak. Must not block; the exchange is closed by who takes it. */
+    /** Handles a new reply stream. Must not block; the receiver closes the stream. */
     void begun(String node, Exchange<Said, Told> exchange);
 }

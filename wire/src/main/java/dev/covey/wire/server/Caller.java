@@ -1,10 +1,10 @@
 package dev.covey.wire.server;
 
 /**
- * Who is at the other end, as the transport has verified it.
+ * The node at the other end of a connection, as verified by mutual TLS.
  *
  * @param node the node id in the certificate
  * @param keyPin SHA-256 of the public key, hex
- * @param address where the connection comes from, for people
+ * @param address the remote address, for display
  */
 public record Caller(String node, String keyPin, String address) {}

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The connections to a port. A handshake judges once; whoever is taken out afterwards must not keep
- * what it has. Safe from any thread.
+ * Tracks the open connections to the agent port so that removed nodes can be disconnected. TLS
+ * checks a node only during the handshake. Thread-safe.
  */
 final class Connections {
 
@@ -24,7 +24,7 @@ final class Connections {
 
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
-    /** A channel to listen on, whose connections are known here. */
+    /** Creates a server channel whose connections are tracked. */
     ServerChannel listening() {
         ServerChannel channel = new NioServerSocketChannel();
         channel.pipeline().addLast(new Accepted());
@@ -43,20 +43,20 @@ final class Connections {
     }
 
     /**
-     * Ends the connections of nodes that are gone: at the second call that finds them so, for a
-     * node may just be hearing why.
+     * Disconnects a removed node on the second call that finds it, so it can first receive the
+     * reason.
      */
     void sendAway(Predicate<String> gone) {
         for (Channel connection : open) {
             if (nodeOf(connection).filter(gone).isPresent()
                     && connection.attr(LEAVES).getAndSet(true) != null) {
-                // The channel's own close would wait for calls that are under way.
+                // Closing the channel itself would wait for calls in progress.
                 var _ = connection.pipeline().firstContext().close();
             }
         }
     }
 
-    /** Read once a connection: there may be thousands. */
+    /** Cached per connection, because there may be thousands. */
     private static Optional<String> nodeOf(Channel connection) {
         String known = connection.attr(NODE).get();
         if (known != null) {

@@ -8,16 +8,16 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
-/** Takes the calls in which nodes answer errands. */
+/** Accepts the gRPC calls in which agents reply to node requests. */
 final class ErrandCalls extends ErrandsGrpc.ErrandsImplBase {
 
     private final Answers answers;
     private final Supplier<Caller> caller;
 
     /**
-     * Passes calls on.
+     * Creates the service.
      *
-     * @param caller who the transport says is calling, within a call
+     * @param caller returns the authenticated node of the current call
      */
     ErrandCalls(Answers answers, Supplier<Caller> caller) {
         this.answers = answers;

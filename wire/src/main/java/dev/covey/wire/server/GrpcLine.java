@@ -4,7 +4,8 @@ import dev.covey.wire.v1.FromMaster;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * A session's stream. A stream takes one call at a time; those who use a line have many threads.
+ * A master's gRPC session stream to an agent. It serializes calls, because gRPC streams are not
+ * thread-safe.
  */
 final class GrpcLine implements Line {
     private final Caller caller;
@@ -48,7 +49,7 @@ final class GrpcLine implements Line {
         }
     }
 
-    /** The connection is gone: nothing can be sent any longer. */
+    /** Marks the stream as disconnected; later messages are dropped. */
     synchronized void lost() {
         closed = true;
     }

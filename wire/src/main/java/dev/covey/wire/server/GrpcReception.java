@@ -39,14 +39,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 
 /**
- * Takes agents in over gRPC with mutual TLS. Two threads serve all connections; what hears the
- * agents runs on them and must not block.
+ * Serves the agent port over gRPC with mutual TLS. Two threads serve all connections; listeners run
+ * on them and must not block.
  */
 public final class GrpcReception implements AutoCloseable {
-    /** The largest message of an agent, bytes. */
+    /** The maximum size of a message from an agent, in bytes. */
     public static final int MOST_BYTES = 2 << 20;
 
-    /** The most sessions at once. */
+    /** The maximum number of concurrent sessions. */
     public static final int MOST_SESSIONS = 10_000;
 
     private static final int MOST_METADATA_BYTES = 8 << 10;
@@ -62,12 +62,12 @@ public final class GrpcReception implements AutoCloseable {
     private final Server server;
 
     /**
-     * Begins to listen.
+     * Starts listening.
      *
-     * @param at port 0 for any that is free
-     * @param tls its trust manager decides who gets as far as to speak
-     * @param answers takes what nodes say about errands
-     * @param links takes connections that nodes carry here over several links
+     * @param at port 0 for any free port
+     * @param tls its trust manager decides who may connect
+     * @param answers receives replies to node requests
+     * @param links receives connections that nodes forward over redundant links
      */
     public GrpcReception(
             InetSocketAddress at,
@@ -111,20 +111,20 @@ public final class GrpcReception implements AutoCloseable {
         }
     }
 
-    /** The port it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return server.getPort();
     }
 
     /**
-     * Ends the connections of nodes that are gone. To be called now and then: the second call that
-     * finds a node gone ends what it has, so that it hears why.
+     * Disconnects removed nodes. Call it periodically: a node is disconnected on the second call
+     * that finds it removed, so it can first receive the reason.
      */
     public void sendAway(Predicate<String> gone) {
         connections.sendAway(gone);
     }
 
-    /** Ends all connections and the listening. */
+    /** Stops listening and closes all connections. */
     @Override
     public void close() {
         server.shutdownNow();
@@ -149,7 +149,7 @@ public final class GrpcReception implements AutoCloseable {
                 false);
     }
 
-    /** Finds out who calls; whoever cannot be named, or is one too many, gets no further. */
+    /** Identifies the calling node and rejects calls without a node certificate. */
     private static final class Identifying implements ServerInterceptor {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -209,13 +209,13 @@ public final class GrpcReception implements AutoCloseable {
             try {
                 return reception.opened(line);
             } catch (RuntimeException e) {
-                sessions.decrementAndGet(); // nobody will tell that it ended
+                sessions.decrementAndGet(); // no close handler will run
                 throw e;
             }
         }
     }
 
-    /** Tells of the end once. */
+    /** Reports the close of a session exactly once. */
     private static final class Ending {
         private final GrpcLine line;
         private final Runnable told;

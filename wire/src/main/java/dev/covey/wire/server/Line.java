@@ -2,20 +2,22 @@ package dev.covey.wire.server;
 
 import dev.covey.wire.v1.FromMaster;
 
-/** A connection to an agent. Safe for use by many threads; nothing blocks. */
+/**
+ * The stream on which a master sends session messages to an agent. Non-blocking and thread-safe.
+ */
 public interface Line {
-    /** Who is at the other end. */
+    /** Returns the agent's verified identity. */
     Caller caller();
 
-    /** Sends in order. What cannot go out is lost together with the connection. */
+    /** Sends a message, in order. Unsent messages are lost if the connection fails. */
     void send(FromMaster message);
 
-    /** Whether what is sent goes out now, rather than being queued in memory. */
+    /** Returns whether a message would be sent now rather than queued in memory. */
     boolean ready();
 
-    /** Lets one more message of the agent in. */
+    /** Requests one more message from the agent. */
     void more();
 
-    /** Ends the connection after what was sent. Harmless when repeated. */
+    /** Closes the stream after sending queued messages. Idempotent. */
     void close();
 }

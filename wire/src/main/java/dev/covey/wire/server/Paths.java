@@ -9,16 +9,16 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 
-/** Takes the paths on which other nodes carry connections to this one. */
+/** Accepts the gRPC link streams over which other nodes forward connections to this one. */
 final class Paths extends LinksGrpc.LinksImplBase {
 
     private final LinkHost host;
     private final Supplier<Caller> caller;
 
     /**
-     * Passes paths on.
+     * Creates the service.
      *
-     * @param caller who the transport says is calling, within a call
+     * @param caller returns the authenticated node of the current call
      */
     Paths(LinkHost host, Supplier<Caller> caller) {
         this.host = host;
@@ -40,7 +40,7 @@ final class Paths extends LinksGrpc.LinksImplBase {
         try {
             call.onCompleted();
         } catch (IllegalStateException _) {
-            // It had ended before.
+            // The call was already closed.
         }
     }
 }

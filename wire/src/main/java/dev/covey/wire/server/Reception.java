@@ -2,21 +2,21 @@ package dev.covey.wire.server;
 
 import dev.covey.wire.v1.FromAgent;
 
-/** Receives agents. Its methods do not block. */
+/** Accepts agents' session streams on a master. Its methods must not block. */
 @FunctionalInterface
 public interface Reception {
-    /** A connection was opened. Nothing is heard of it before {@link Line#more}. */
+    /** Returns the listener for a new stream. No message arrives before {@link Line#more}. */
     Listener opened(Line line);
 
-    /** Hears what one agent says; one call at a time. */
+    /** Receives one agent's messages, one call at a time. */
     interface Listener {
-        /** The agent said something; the next thing comes after {@link Line#more}. */
+        /** Handles a message. The next one arrives only after {@link Line#more}. */
         void heard(FromAgent message);
 
-        /** The line can take more again after it could not. */
+        /** Called when the stream becomes writable again. */
         void ready();
 
-        /** The connection is gone; nothing more comes. Called once, also after an own close. */
+        /** Called once when the connection closes, even after a local close. */
         void closed();
     }
 }

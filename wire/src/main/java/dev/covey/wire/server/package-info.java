@@ -1,7 +1,7 @@
 /**
- * The masters' end of the agents' port: connections in, with who is at the other end, and bounds on
- * how many and how large. What is said over them is the business of a {@link
- * dev.covey.wire.server.Reception}.
+ * The server to which agents connect on a master. It authenticates nodes and limits the number of
+ * connections and the size of messages. A {@link dev.covey.wire.server.Reception} handles the
+ * messages.
  */
 @NullMarked
 package dev.covey.wire.server;

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes what HAProxy is started with. */
+/** Generates the HAProxy configuration file for one load balancer. */
 final class Configuration {
 
-    /** The one backend. */
+    /** The name of the only backend. */
     static final String BACKEND = "members";
 
     /** Members are checked each second. A failed check is repeated sooner; two mark it down. */
@@ -40,14 +40,14 @@ final class Configuration {
         lines.add("    mode " + (balancer.getHttp() ? "http" : "tcp"));
         // One check interval; then another member is tried.
         lines.add("    timeout connect 1s");
-        // Who is slow because it has too much to do must not leave the others with all of it.
+        // Marking a slow, overloaded member down would shift all its load to the others.
         lines.add("    timeout check 5s");
         lines.add("    timeout client 5m");
         lines.add("    timeout server 5m");
         lines.add("    timeout tunnel 1h");
         lines.add("    retries 8");
         lines.add("    option redispatch 1");
-        // The network of an instance that is killed may be gone before its last packet.
+        // A killed instance may lose its network before it can close its connections.
         lines.add("    option srvtcpka");
         lines.add("    srvtcpka-idle 3s");
         lines.add("    srvtcpka-intvl 1s");
@@ -84,7 +84,7 @@ final class Configuration {
         return String.join("\n", lines) + "\n";
     }
 
-    /** What is answered here: questions of ACME services, and who should come by TLS. */
+    /** Returns the rules of the plain HTTP port: ACME challenges and the redirect to HTTPS. */
     private static List<String> plain(BalancerItem balancer) {
         List<String> lines = new ArrayList<>();
         String asked = "path_beg /.well-known/acme-challenge/";
@@ -102,7 +102,7 @@ final class Configuration {
         return lines;
     }
 
-    /** Both kinds of addresses, where the machine has both. */
+    /** Binds both IPv4 and IPv6 if the machine supports both. */
     private static String everywhere(int port) {
         return Files.exists(Path.of("/proc/net/if_inet6")) ? ":::" + port + " v4v6" : ":" + port;
     }

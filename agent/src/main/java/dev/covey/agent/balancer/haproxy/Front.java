@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One load balancer: its process, and what it is told. For one thread. */
+/** Starts, reconfigures and stops the HAProxy process of one load balancer. Not thread-safe. */
 final class Front implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Front.class);
@@ -106,7 +106,7 @@ final class Front implements AutoCloseable {
         }
     }
 
-    /** In one form: HAProxy shortens addresses that Java writes out. */
+    /** Normalizes an address, because HAProxy abbreviates IPv6 addresses and Java does not. */
     static String address(String host, int port) throws UnknownHostException {
         InetAddress address = InetAddress.getByName(host);
         String text = address.getHostAddress();
@@ -187,7 +187,7 @@ final class Front implements AutoCloseable {
         LOG.debug("add {}: {}", instance, answer);
     }
 
-    /** One that still has connections was given time enough by the masters. */
+    /** Closes remaining connections: the masters have already allowed time to drain. */
     private void remove(String instance) throws IOException {
         tell("set server %s state maint", instance);
         tell("shutdown sessions server %s", instance);
@@ -199,7 +199,7 @@ final class Front implements AutoCloseable {
         LOG.debug("{} {}: {}", command, instance, answer);
     }
 
-    /** Ends it, also if an agent that was killed had started it. */
+    /** Stops the process, even if a killed agent started it, and deletes its files. */
     @Override
     public void close() {
         try {

@@ -24,10 +24,10 @@ public final class Haproxy implements Proxy {
     private final Map<String, Front> fronts = new ConcurrentHashMap<>();
 
     /**
-     * Uses the program that is on this machine, if there is one.
+     * Creates a driver that uses the installed HAProxy, if any.
      *
-     * @param directory for its files; must be this agent's alone
-     * @param environment whose {@code PATH} is searched
+     * @param directory holds the driver's files; must not be shared with another agent
+     * @param environment provides the {@code PATH} to search
      */
     public Haproxy(Path directory, Map<String, String> environment, Clock clock) {
         this.directory = directory;
@@ -35,7 +35,7 @@ public final class Haproxy implements Proxy {
         this.clock = clock;
     }
 
-    /** Packages put it where only administrators look. */
+    /** Also searches {@code /usr/sbin}, which is often not on the PATH. */
     private static Optional<Path> find(String path) {
         return Stream.concat(Stream.of(path.split(":", -1)), Stream.of("/usr/sbin"))
                 .filter(folder -> !folder.isEmpty())
@@ -86,7 +86,7 @@ public final class Haproxy implements Proxy {
         }
     }
 
-    /** Each has a directory, also those of an agent that was killed. */
+    /** Lists load balancers by their directories, to include those of a killed agent. */
     private List<String> known() {
         String[] names = directory.toFile().list();
         return names == null ? List.of() : List.of(names);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** HAProxy's Runtime API: one command for each connection. */
+/** A client for HAProxy's Runtime API. It opens one connection per command. */
 record RuntimeApi(Path socket) {
 
     private static final int MOST = 1 << 20;
@@ -53,7 +53,7 @@ record RuntimeApi(Path socket) {
         }
     }
 
-    /** What it answers; a refusal is text, too. */
+    /** Sends a command and returns the response. Errors are returned as text, too. */
     String ask(String command) throws IOException {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
                 Selector selector = Selector.open()) {
@@ -75,7 +75,7 @@ record RuntimeApi(Path socket) {
         }
     }
 
-    /** The process that answers. */
+    /** Returns the process that responds on the socket. */
     Optional<ProcessHandle> process() throws IOException {
         return info("Pid")
                 .filter(pid -> pid.matches("[0-9]{1,9}"))
@@ -107,7 +107,7 @@ record RuntimeApi(Path socket) {
         return Front.address(said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
     }
 
-    /** All servers of the backend, by name. */
+    /** Returns all servers of the backend by name. */
     Map<String, Server> servers() throws IOException {
         List<String> lines = ask("show stat " + Configuration.BACKEND + " 4 -1").lines().toList();
         Map<String, Server> servers = new LinkedHashMap<>();

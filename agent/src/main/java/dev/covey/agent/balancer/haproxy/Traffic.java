@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What members of one load balancer do. Counted by one thread, read by any. */
+/**
+ * Computes request rates and connection counts for the members of one load balancer. One thread
+ * updates it; any thread may read it.
+ */
 final class Traffic {
 
     private static final Duration APART = Duration.ofSeconds(5);
@@ -24,7 +27,7 @@ final class Traffic {
         this.readAt = clock.nanos();
     }
 
-    /** Takes note of what they have done by now. */
+    /** Samples the servers' counters. */
     void count(Collection<RuntimeApi.Server> servers) {
         Duration passed = clock.since(readAt);
         if (passed.compareTo(APART) < 0) {
@@ -35,7 +38,7 @@ final class Traffic {
         List<MemberLoad> now = new ArrayList<>();
         for (RuntimeApi.Server server : servers) {
             Long then = last.get(server.name());
-            // Another process begins to count again.
+            // Counters restart from zero in a new process.
             if (then != null && then <= server.requests()) {
                 double seconds = passed.toNanos() / 1e9;
                 now.add(

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
-/** Many changes of users under way at once, since each alone is a round trip. */
+/** Sends many user changes to the VPN core concurrently, because each takes a round trip. */
 final class Bulk {
 
     private static final int MOST_UNDER_WAY = 256;
@@ -20,7 +20,7 @@ final class Bulk {
     private final Semaphore room = new Semaphore(MOST_UNDER_WAY);
     private final Map<Long, Status> refused = new HashMap<>();
 
-    /** Begins a change once there is room. */
+    /** Sends a change, blocking while too many are in flight. */
     void alter(HandlerServiceStub stub, long number, AlterInboundRequest request) {
         room.acquireUninterruptibly();
         stub.alterInbound(
@@ -43,9 +43,9 @@ final class Bulk {
     }
 
     /**
-     * Waits for all; the users that were refused because of what the core calls so.
+     * Waits for all changes and returns the users whose error contains the given text.
      *
-     * @throws DriverException if one was refused for anything else
+     * @throws DriverException if a change failed for another reason
      */
     Set<Long> refusedAs(String words) throws DriverException {
         // Each change has a deadline, so this waits no longer than that.
@@ -54,7 +54,7 @@ final class Bulk {
         for (Map.Entry<Long, Status> each : refused().entrySet()) {
             String description = String.valueOf(each.getValue().getDescription());
             if (!description.contains(words)) {
-                // The core's words may quote a credential, so only their kind is repeated.
+                // The core's message may quote a credential, so report only the status code.
                 throw new DriverException(
                         "The VPN core rejected a change to user "
                                 + each.getKey()

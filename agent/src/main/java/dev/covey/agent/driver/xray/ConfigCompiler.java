@@ -115,7 +115,7 @@ final class ConfigCompiler {
                                 "reality",
                                 "realitySettings",
                                 reality(inbound, relay)),
-                // Looking into traffic delays protocols whose servers speak first.
+                // Sniffing delays protocols in which the server sends first.
                 "sniffing",
                         Map.of(
                                 "enabled",

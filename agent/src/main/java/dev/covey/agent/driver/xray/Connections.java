@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whose connections there are, as the core reports them. Bounded: beyond the bound the oldest is
- * forgotten. Safe from any thread.
+ * Tracks which user owns each connection that the VPN core reports. At the size limit it evicts the
+ * oldest entry. Thread-safe.
  */
 final class Connections {
 
     static final int MOST = 200_000;
     private static final long YOUNG_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** Whose a connection is and through which inbound it came. */
+    /** The user and inbound of a connection. */
     record Owner(long user, String inbound) {}
 
     private record Entry(Owner owner, long since) {}
@@ -31,9 +31,9 @@ final class Connections {
     private final Set<Owner> barred = new HashSet<>();
 
     /**
-     * The core reports a connection.
+     * Records a new connection.
      *
-     * @return false if its user has been expelled: then it must be ended
+     * @return false if its user was removed; the caller must then close it
      */
     synchronized boolean opened(Flow flow, Owner owner, long now) {
         if (barred.contains(owner)) {
@@ -49,20 +49,18 @@ final class Connections {
         return true;
     }
 
-    /**
-     * A user is expelled from an inbound: takes out its connections, bars the ones still to come.
-     */
+    /** Blocks a user on an inbound, and removes and returns the user's connections. */
     synchronized List<Flow> expel(Owner owner) {
         barred.add(owner);
         return take(entry -> entry.owner().equals(owner));
     }
 
-    /** Users are let in again. */
+    /** Unblocks users on an inbound. */
     synchronized void admit(String inbound, Collection<Long> users) {
         users.forEach(user -> barred.remove(new Owner(user, inbound)));
     }
 
-    /** An inbound is closed: takes out its connections. */
+    /** Removes and returns the connections of a closed inbound. */
     synchronized List<Flow> close(String inbound) {
         barred.removeIf(owner -> owner.inbound().equals(inbound));
         return take(entry -> entry.owner().inbound().equals(inbound));
@@ -72,7 +70,7 @@ final class Connections {
         return Optional.ofNullable(flows.get(flow)).map(Entry::owner);
     }
 
-    /** The users with connections, by inbound. */
+    /** Returns the connected users by inbound. */
     synchronized Map<String, Set<Long>> users() {
         Map<String, Set<Long>> users = new HashMap<>();
         for (Entry entry : flows.values()) {
@@ -82,7 +80,7 @@ final class Connections {
         return users;
     }
 
-    /** Forgets connections that are gone, except ones reported since the look at what lives. */
+    /** Drops closed connections, but keeps recent ones that {@code living} may not include yet. */
     synchronized void keepOnly(Set<Flow> living, long now) {
         flows.entrySet()
                 .removeIf(
@@ -95,14 +93,14 @@ final class Connections {
         return flows.isEmpty();
     }
 
-    /** The local ports that connections came in on. */
+    /** Returns the local ports of the tracked connections. */
     synchronized Set<Integer> ports() {
         Set<Integer> ports = new HashSet<>();
         flows.keySet().forEach(flow -> ports.add(flow.local().getPort()));
         return ports;
     }
 
-    /** Another core begins. */
+    /** Resets the state for a new core. */
     synchronized void clear() {
         flows.clear();
         barred.clear();

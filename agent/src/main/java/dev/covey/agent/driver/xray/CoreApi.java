@@ -45,8 +45,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The calls to one running core. Idempotent where the core itself is not. Blocks; safe from any
- * thread.
+ * A gRPC client for one running Xray core. Calls are idempotent even where Xray's are not. Blocking
+ * and thread-safe.
  */
 final class CoreApi implements AutoCloseable {
 
@@ -71,7 +71,6 @@ final class CoreApi implements AutoCloseable {
                         .build();
     }
 
-    /** Whether the core is ready. */
     boolean answers() {
         try {
             ListInboundsRequest request =
@@ -88,7 +87,7 @@ final class CoreApi implements AutoCloseable {
         }
     }
 
-    /** The tags of all inbounds, the core's own among them. */
+    /** Returns the tags of all inbounds, including the core's internal ones. */
     Set<String> tags() throws DriverException {
         ListInboundsRequest request = ListInboundsRequest.newBuilder().setIsOnlyTags(true).build();
         Set<String> tags = new HashSet<>();
@@ -98,7 +97,7 @@ final class CoreApi implements AutoCloseable {
         return tags;
     }
 
-    /** Credentials by number of the users of an inbound. */
+    /** Returns an inbound's credentials by user number. */
     Map<Long, String> users(String tag) throws DriverException {
         GetInboundUserRequest request = GetInboundUserRequest.newBuilder().setTag(tag).build();
         Map<Long, String> users = new HashMap<>();
@@ -116,7 +115,7 @@ final class CoreApi implements AutoCloseable {
         int first = Math.min(all.size(), MOST_AT_ONCE);
         VlessInbound.Config.Builder clients = VlessInbound.Config.newBuilder();
         all.subList(0, first).forEach(e -> clients.addClients(user(e.getKey(), e.getValue())));
-        // A message's fields may stand anywhere in it, so users can simply be written behind it.
+        // Protobuf merges concatenated messages, so the users can simply be appended.
         ByteString config =
                 inbound.getProxySettings().getValue().concat(clients.build().toByteString());
         Core.InboundHandlerConfig.Builder whole = inbound.toBuilder();
@@ -147,7 +146,7 @@ final class CoreApi implements AutoCloseable {
         users.forEach(
                 (number, credential) ->
                         bulk.alter(async(), number, addUser(tag, number, credential)));
-        // One that is there already may have another credential.
+        // An existing user may have a different credential.
         Set<Long> there = bulk.refusedAs("already exists");
         if (!there.isEmpty()) {
             removeUsers(tag, there);
@@ -193,14 +192,14 @@ final class CoreApi implements AutoCloseable {
         call("remove a routing rule", () -> routing().removeRule(request));
     }
 
-    /** All counters. */
+    /** Returns all traffic counters. */
     List<Stat> counters() throws DriverException {
         QueryStatsRequest request =
                 QueryStatsRequest.newBuilder().setPattern(">>>traffic>>>").build();
         return call("read counters", () -> stats().queryStats(request)).getStatList();
     }
 
-    /** The addresses from which a user has connections. */
+    /** Returns the addresses from which a user is connected. */
     Set<String> addresses(long user) throws DriverException {
         GetStatsRequest request =
                 GetStatsRequest.newBuilder().setName("user>>>" + user + ">>>online").build();
@@ -209,7 +208,7 @@ final class CoreApi implements AutoCloseable {
                 .keySet();
     }
 
-    /** The users with connections. */
+    /** Returns the connected users. */
     Set<Long> online() throws DriverException {
         Set<Long> online = new HashSet<>();
         GetAllOnlineUsersRequest request = GetAllOnlineUsersRequest.getDefaultInstance();

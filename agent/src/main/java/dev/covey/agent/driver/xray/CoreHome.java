@@ -4,9 +4,9 @@ import dev.covey.agent.process.Daemon;
 import dev.covey.runtime.net.SocketDirectory;
 import java.nio.file.Path;
 
-/** The files and sockets of a core. */
+/** Locates the files and sockets in a VPN core's directory. */
 record CoreHome(Path directory, Daemon daemon, SocketDirectory sockets) {
-    // As the core names them. A full path could exceed the 107 bytes of a socket address.
+    // The paths as the core sees them. A full path could exceed the 107 bytes of a socket address.
     static final String API_IN_CORE = "/proc/self/cwd/api.sock";
     static final String EVENTS_IN_CORE = "/proc/self/cwd/../events.sock";
 

@@ -113,7 +113,7 @@ final class CoreProcess {
         }
     }
 
-    /** Stops the core, if one runs, and waits for its end. */
+    /** Stops the core, if one is running, and waits for it to exit. */
     void stop() {
         home.daemon().stop();
         SecretFile.delete(home.epoch());

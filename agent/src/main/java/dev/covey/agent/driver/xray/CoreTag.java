@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name under which the core knows an inbound. It says all that must be known of an inbound that
- * an earlier agent opened; another shape is another tag, so that both can be open for a moment.
+ * The tag that identifies an inbound in the VPN core. It encodes all that a restarted agent needs
+ * to know about the inbound. Changed settings give a new tag, so the old and new listeners can
+ * briefly overlap.
  *
  * @param shape see {@link Inbound#shape}
  */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names of the core's counters, such as {@code user>>>42>>>traffic>>>uplink}. */
+/** The parsed name of an Xray counter, such as {@code user>>>42>>>traffic>>>uplink}. */
 record CounterName(Kind kind, String owner, boolean up) {
 
     enum Kind {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes a reading of the core's counters. */
+/** Converts Xray's raw counters into a {@link Reading}. */
 final class CounterReading {
 
     private final Map<Long, Bytes> users = new HashMap<>();

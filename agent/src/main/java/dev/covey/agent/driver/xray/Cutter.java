@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends connections in the kernel and remembers whether it can. Safe from any thread. */
+/**
+ * Closes VPN users' TCP connections through the kernel, and keeps a warning if it cannot.
+ * Thread-safe.
+ */
 final class Cutter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cutter.class);
@@ -45,7 +48,7 @@ final class Cutter {
         }
     }
 
-    /** The connections on a local port; empty where the kernel does not say. */
+    /** Returns the connections on a local port; empty if the kernel query fails. */
     List<Flow> on(int port) {
         try {
             return sockets.on(port);

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where the core reports connections: a socket that takes the core's HTTP posts, one for each
- * connection and each request that is multiplexed in one. Destinations are neither kept nor logged.
+ * Receives the VPN core's connection webhooks on a Unix socket: one HTTP POST per connection or
+ * multiplexed request. Destinations are neither stored nor logged.
  */
 final class EventSocket implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class EventSocket implements AutoCloseable {
     private static final byte[] SEEN =
             "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** Told of each report, from many threads. */
+    /** Receives each reported connection, on many threads. */
     @FunctionalInterface
     interface Sink {
         void opened(Flow flow, Connections.Owner owner);
@@ -87,7 +87,7 @@ final class EventSocket implements AutoCloseable {
                 }
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection", e);
-                Tasks.pause(AFTER_FAILURE); // without file handles it would fail again at once
+                Tasks.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
             }
         }
     }
@@ -109,7 +109,7 @@ final class EventSocket implements AutoCloseable {
         }
     }
 
-    /** The body of the next request; empty at the end of the connection. */
+    /** Returns the body of the next request; empty if the connection is closed. */
     private static Optional<byte[]> post(InputStream in) throws IOException {
         int length = 0;
         for (int lines = 0; lines < MOST_LINES; lines++) {

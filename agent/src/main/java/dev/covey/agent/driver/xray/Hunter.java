@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds connections that were never reported, such as those from before a restart of the agent: by
- * exclusion. A connection from an address where nobody but the expelled user is online, and that is
- * nobody else's, is that user's. Where others are online at the address, none is touched.
+ * Closes a removed user's untracked connections, such as those from before an agent restart. It
+ * attributes a connection without a known owner to the user if nobody else is online from its
+ * address. Connections from shared addresses are left open.
  */
 final class Hunter {
 
@@ -33,7 +33,8 @@ final class Hunter {
     }
 
     /**
-     * Ends the user's connections as far as they can be told apart; a warning where they cannot.
+     * Closes the connections that can be attributed to the user. Returns a warning if others may
+     * remain.
      */
     Optional<String> hunt(long user) {
         try {

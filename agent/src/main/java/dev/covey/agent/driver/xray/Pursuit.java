@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks after users who were expelled from everywhere: one whose counters go on growing has a
- * connection that was never reported. Pure; safe from any thread.
+ * Watches the traffic counters of users who were removed from all inbounds. A counter that keeps
+ * growing reveals an untracked connection. Does no I/O; thread-safe.
  */
 final class Pursuit {
 
@@ -29,7 +29,7 @@ final class Pursuit {
     private final Map<Long, Chase> chases = new HashMap<>();
     private Map<Long, Bytes> lastReading = Map.of();
 
-    /** Users were expelled and may come in nowhere now. */
+    /** Starts watching users who were removed from all inbounds. */
     synchronized void begin(Collection<Long> users) {
         for (Long user : users) {
             if (chases.size() < MOST) {
@@ -38,14 +38,14 @@ final class Pursuit {
         }
     }
 
-    /** Users may come in again: their growth says nothing. */
+    /** Stops watching users who have access again. */
     synchronized void give(Collection<Long> users) {
         chases.keySet().removeAll(users);
     }
 
     /**
-     * The expelled users whose counters grew since the reading before. The first reading after the
-     * expulsion is only taken for comparison: it holds what was carried before.
+     * Returns the watched users whose counters grew since the previous reading. The first reading
+     * after a removal is only a baseline, because it includes earlier traffic.
      */
     synchronized List<Long> next(Reading reading) {
         lastReading = reading.users();

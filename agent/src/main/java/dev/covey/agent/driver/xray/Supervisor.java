@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a core running: takes over one that lives, starts one where none does, ever more slowly
- * where it does not stay. Only {@link #living} and {@link #problem} are safe from any thread.
+ * Keeps the VPN core running: adopts an existing process or starts one, with exponential backoff
+ * after failures. Only {@link #living} and {@link #problem} are thread-safe.
  */
 final class Supervisor {
 
@@ -40,7 +40,7 @@ final class Supervisor {
     private Duration pause = FIRST_PAUSE;
     private long notBefore = Long.MIN_VALUE;
 
-    /** A core and the way to it. */
+    /** A running core and its API client. */
     record Link(CoreProcess.Running core, CoreApi api, long since) {
 
         boolean isAlive() {
@@ -62,7 +62,7 @@ final class Supervisor {
         listener = wake;
     }
 
-    /** The core that runs as far as is known. */
+    /** Returns the core if it is known to be running. */
     Optional<Link> living() {
         return Optional.ofNullable(link).filter(Link::isAlive);
     }
@@ -73,15 +73,15 @@ final class Supervisor {
         return current != null && !current.isAlive();
     }
 
-    /** Why no core runs; empty if one does. */
+    /** Returns why no core is running; empty if one is. */
     Optional<String> problem() {
         return link == null && !problem.isEmpty() ? Optional.of(problem) : Optional.empty();
     }
 
     /**
-     * The running core, which may have to be started.
+     * Returns the running core, starting it if necessary.
      *
-     * @throws DriverException why there is none
+     * @throws DriverException if it cannot be started now
      */
     Link ensure() throws DriverException {
         Link current = link;

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives Xray-core; see the package. */
+/**
+ * Runs a worker's VPN inbounds and users on Xray-core. The package documentation explains the
+ * design.
+ */
 public final class XrayDriver implements VpnDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
@@ -64,7 +67,7 @@ public final class XrayDriver implements VpnDriver {
     private long sweptAt;
     private int failedReadings;
 
-    /** A driver; nothing runs before {@link #ensure}. */
+    /** Creates a driver. The core does not start until {@link #ensure}. */
     public XrayDriver(XraySettings settings, Clock clock, Ids ids, Tasks tasks) {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
@@ -176,7 +179,7 @@ public final class XrayDriver implements VpnDriver {
             Map<Long, String> users = api.users(text);
             tagsOf(tag.id()).add(tag);
             admitted.put(tag.id(), new HashSet<>(users.keySet()));
-            // Two shapes of one inbound: a crash in between. None is right, so both are replaced.
+            // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
             served.merge(tag.id(), new Served(tag.shape(), users), (_, _) -> new Served("", users));
         }
         return served;
@@ -204,7 +207,7 @@ public final class XrayDriver implements VpnDriver {
         router.apply(api);
     }
 
-    // The core shares its ports with whoever asks for it, so two could listen on one unnoticed.
+    // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
     private void checkPort(int port) throws DriverException {
         boolean ours =
                 tags.values().stream().flatMap(Set::stream).anyMatch(tag -> tag.port() == port);
@@ -240,7 +243,8 @@ public final class XrayDriver implements VpnDriver {
         tags.remove(inbound);
         admitted.remove(inbound);
         cutter.cut(connections.close(inbound));
-        // Nobody listens on its port any more, so what is left on it was its own.
+        // Nothing listens on the port any more, so the remaining connections belong to this
+        // inbound.
         gone.forEach(tag -> cutter.cut(cutter.on(tag.port())));
     }
 

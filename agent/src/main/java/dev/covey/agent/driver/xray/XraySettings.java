@@ -3,9 +3,9 @@ package dev.covey.agent.driver.xray;
 import java.nio.file.Path;
 
 /**
- * Where the core is.
+ * The paths that the Xray driver uses.
  *
  * @param binary the {@code xray} program
- * @param home a directory of this driver's own; created if it is missing
+ * @param home the driver's private directory; created if missing
  */
 public record XraySettings(Path binary, Path home) {}

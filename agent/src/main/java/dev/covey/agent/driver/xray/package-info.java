@@ -1,11 +1,11 @@
 /**
- * The VPN driver for Xray-core, which runs as a process of its own and is spoken to over a socket
- * in a directory that only this user can enter. Inbounds and users come and go while it runs; it is
- * never restarted for them, and it outlives a restart of the agent.
+ * Implements the VPN driver for Xray-core. Xray runs as a separate process, controlled over a
+ * socket in a private directory. Inbounds and users change without a restart, and the process
+ * survives restarts of the agent.
  *
- * <p>Xray does not end the connections of a user who is removed. So it reports each connection with
- * its user over a second socket, and the driver ends a removed user's connections in the kernel,
- * one by one: other users behind the same address are not disturbed.
+ * <p>Xray does not close a removed user's connections. It therefore reports each connection and its
+ * user over a second socket, and the driver closes them individually in the kernel. Other users
+ * behind the same address are not affected.
  */
 @NullMarked
 package dev.covey.agent.driver.xray;

@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * A command's own input and output (Docker Engine API 1.41, "Hijacking" and "Stream format" of
- * attaching). The library cannot tell a command that its input has ended. Input and output may have
- * a thread each.
+ * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and
+ * "Stream format"). It exists because docker-java cannot signal the end of input. Input and output
+ * may each use their own thread.
  */
 final class Attachment implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class Attachment implements AutoCloseable {
     private final DataInputStream said;
     private final boolean terminal;
 
-    /** Starts a command that was made before, and takes hold of it. */
+    /** Starts a previously created command and attaches to it. */
     Attachment(Path socket, String command, boolean terminal) throws IOException {
         this.channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         this.typed = Channels.newOutputStream(channel);
@@ -64,7 +64,7 @@ final class Attachment implements AutoCloseable {
         return line.toString().strip();
     }
 
-    /** Types until there is no more, which the command is told. */
+    /** Copies all input to the command, then signals the end of input. */
     void type(InputStream in) throws IOException {
         byte[] piece = new byte[LARGEST_PIECE];
         for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
@@ -73,7 +73,7 @@ final class Attachment implements AutoCloseable {
         channel.shutdownOutput();
     }
 
-    /** Passes on what it says, to its end. */
+    /** Copies the command's output until it ends. */
     void pass(Console.Output out) throws IOException {
         byte[] piece = new byte[LARGEST_PIECE];
         if (terminal) {
@@ -99,7 +99,7 @@ final class Attachment implements AutoCloseable {
         }
     }
 
-    /** Lets go of it at once; who waits for it hears so. */
+    /** Detaches immediately and unblocks waiting threads. */
     @Override
     public void close() throws IOException {
         channel.close();

@@ -25,15 +25,15 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The networks that containers of one node are in. */
+/** Creates and deletes the bridge networks of one node's containers. */
 record Bridges(String node, Names names, Programs programs) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Bridges.class);
 
-    /** Smaller than usual, because some of it goes through tunnels. */
+    /** Leaves room for the overhead of the tunnels. */
     private static final String LARGEST_PACKET = "1420";
 
-    /** Has a container that is to be made in a network, which is made if need be. */
+    /** Configures a new container to join a network, creating the network if necessary. */
     void enter(DockerClient docker, SeatItem seat, HostConfig container) throws IOException {
         String bridge = needed(docker, seat);
         container
@@ -46,7 +46,7 @@ record Bridges(String node, Names names, Programs programs) {
                                 SELContext.shared));
     }
 
-    /** The name of one that is there now. */
+    /** Creates the network if it is missing and returns its name. */
     private String needed(DockerClient docker, SeatItem seat) {
         String name = Bridge.name(node, seat.getNetwork());
         boolean there =
@@ -75,7 +75,7 @@ record Bridges(String node, Names names, Programs programs) {
         return name;
     }
 
-    /** Keeps the bridges of a container as they are, whatever comes and goes beside it. */
+    /** Pins the MAC addresses of a container's bridges; see {@link Gateway#hold}. */
     void hold(DockerClient docker, String container) throws IOException {
         var networks =
                 docker.inspectContainerCmd(container).exec().getNetworkSettings().getNetworks();
@@ -92,7 +92,7 @@ record Bridges(String node, Names names, Programs programs) {
         }
     }
 
-    /** Deletes those that no container is in any more. */
+    /** Deletes the networks that no container uses. */
     void tidy(DockerClient docker) throws IOException {
         Set<String> used = used(docker);
         for (Network network : docker.listNetworksCmd().exec()) {
@@ -108,7 +108,9 @@ record Bridges(String node, Names names, Programs programs) {
         }
     }
 
-    /** Docker itself would let those go whose containers are all stopped, and not start them. */
+    /**
+     * Includes stopped containers: Docker would delete their network and then fail to start them.
+     */
     private Set<String> used(DockerClient docker) {
         return docker
                 .listContainersCmd()

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A client of whatever runs containers here, made when it is first used. Safe from any thread. */
+/** Connects to the local Podman or Docker on first use and translates its errors. Thread-safe. */
 final class DockerAccess implements AutoCloseable {
 
     private static final Duration ANSWERED_WITHIN = Duration.ofMinutes(5);
@@ -25,7 +25,7 @@ final class DockerAccess implements AutoCloseable {
         this.socket = socket;
     }
 
-    /** The name of an instance's container. */
+    /** Returns the name of an instance's container. */
     static String name(String instance) {
         return "covey-" + instance;
     }
@@ -34,7 +34,7 @@ final class DockerAccess implements AutoCloseable {
         return socket.isThere();
     }
 
-    /** Where it listens. */
+    /** Returns the path of the engine's socket. */
     synchronized Path socket() throws IOException {
         try {
             return Path.of(socket.get().getPath());
@@ -43,16 +43,16 @@ final class DockerAccess implements AutoCloseable {
         }
     }
 
-    /** Something that is asked. */
+    /** An operation on the Docker API. */
     @FunctionalInterface
     interface Asking<T extends @Nullable Object> {
         T ask(DockerClient client) throws IOException;
     }
 
     /**
-     * Asks.
+     * Runs an operation.
      *
-     * @param what for people, such as {@code to start the container}
+     * @param what for the error message, such as {@code to start the container}
      */
     <T extends @Nullable Object> T ask(String what, Asking<T> asking) throws EngineException {
         try {

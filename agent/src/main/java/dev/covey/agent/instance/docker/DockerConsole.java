@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Logs and commands through the Docker Engine API. */
+/** Reads logs, runs commands and exports images through the Docker Engine API. */
 record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implements Console {
 
     private static final long LOOK_MILLIS = 500;
@@ -35,7 +35,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
         access.ask(
                 "to read the instance's log",
                 docker -> {
-                    // What is not there is told before anything has begun.
+                    // Report a missing container before the stream starts.
                     try {
                         var _ = docker.inspectContainerCmd(DockerAccess.name(instance)).exec();
                     } catch (NotFoundException e) {
@@ -159,23 +159,23 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
                 .getId();
     }
 
-    /** A command that has just ended has no size. */
+    /** Resizing fails if the command has just exited. */
     private static void resize(DockerClient docker, String id, Size size) {
         try {
             docker.resizeExecCmd(id).withSize(size.getRows(), size.getColumns()).exec();
         } catch (RuntimeException e) {
-            // The screen is a little off: nothing that would be worth an error.
+            // A wrong terminal size is not worth an error.
         }
     }
 
-    /** Lets go of a command when nobody listens any more, even if it says nothing. */
+    /** Forwards input, and detaches when the caller disconnects, even from an idle command. */
     private static void type(
             Attachment command, InputStream typed, CountDownLatch ended, Output out) {
         try (command) {
             typeAll(command, typed);
             until(ended, out);
         } catch (IOException e) {
-            // It is let go of either way.
+            // The stream is closed either way.
         }
     }
 
@@ -183,7 +183,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
         try {
             command.type(typed);
         } catch (IOException e) {
-            // It reads no more, but may still have something to say.
+            // The command has closed its input but may still write output.
         }
     }
 
@@ -196,7 +196,7 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
         }
     }
 
-    /** Waits for an image. What goes wrong is said among the news of how it goes. */
+    /** Waits for an image pull. The engine reports errors among its progress messages. */
     private static final class Pulling extends ResultCallback.Adapter<PullResponseItem> {
         private volatile String error = "";
 
@@ -221,9 +221,9 @@ record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implemen
     }
 
     /**
-     * Passes on a log.
+     * Forwards a container's log.
      *
-     * @see ResultCallback.Adapter#awaitCompletion which ends the connection when time is over
+     * @see ResultCallback.Adapter#awaitCompletion which closes the connection on timeout
      */
     private static final class Passing extends ResultCallback.Adapter<Frame> {
         private final Output out;

@@ -40,14 +40,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Speaks the Docker Engine API, version 1.41 and later. Containers carry the id of their node: what
- * other nodes on the same machine run, or people, is left alone.
+ * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It
+ * labels containers with the node's id and leaves all others on the machine alone.
  */
 public final class DockerEngine implements Engine, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
 
-    /** The label that says whose a container or a network is. */
+    /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";
 
     private static final String INSTANCE = "covey.instance";
@@ -91,7 +91,9 @@ public final class DockerEngine implements Engine, AutoCloseable {
         return access.isThere();
     }
 
-    /** What people do with the same containers, on threads of these tasks. */
+    /**
+     * Returns the log, command and image operations for these containers, which use {@code tasks}.
+     */
     public Console console(Tasks tasks) {
         return new DockerConsole(access, logs, tasks);
     }
@@ -244,7 +246,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
         return said == null ? List.of() : List.of(said);
     }
 
-    /** A container that cannot be given its files is none: the next attempt makes it again. */
+    /** Deletes the container if copying fails, so that the next attempt creates it again. */
     private static void dress(DockerClient docker, InstanceItem instance) throws IOException {
         Outfit outfit = new Outfit(instance);
         if (outfit.isEmpty()) {
@@ -272,7 +274,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                         docker.startContainerCmd(name).exec();
                         bridges.hold(docker, name);
                     } catch (NotModifiedException e) {
-                        return null; // it runs
+                        return null; // already running
                     }
                     return null;
                 });
@@ -288,7 +290,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                 .withTimeout(STOPPED_WITHIN_SECONDS)
                                 .exec();
                     } catch (NotModifiedException e) {
-                        return null; // it does not run
+                        return null; // already stopped
                     }
                     return null;
                 });
@@ -306,7 +308,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                 .withRemoveVolumes(true)
                                 .exec();
                     } catch (NotFoundException e) {
-                        return null; // it is gone
+                        return null; // already deleted
                     }
                     bridges.tidy(docker);
                     return null;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class EngineSocket {
 
-    /** Names the socket where it is none of the usual ones, such as {@code unix:///run/x.sock}. */
+    /** The environment variable for a non-standard socket, such as {@code unix:///run/x.sock}. */
     static final String VARIABLE = "COVEY_CONTAINERS";
 
     private static final List<Path> USUAL =
@@ -32,7 +32,7 @@ final class EngineSocket {
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(15);
     private static final Duration LOOK = Duration.ofMillis(50);
 
-    /** After a minute in which nobody asks it: an agent that was killed leaves none behind. */
+    /** The service exits after an idle minute, so a killed agent does not leave it behind. */
     private static final String ENDS_UNUSED = "--time=60";
 
     /**
@@ -54,9 +54,9 @@ final class EngineSocket {
     private final Map<String, String> environment;
 
     /**
-     * Looks on this machine.
+     * Creates a locator.
      *
-     * @param own where a service that is started here listens
+     * @param own the socket to use if Podman's service has to be started
      */
     EngineSocket(Path own, Map<String, String> environment, Clock clock) {
         this.clock = clock;
@@ -64,12 +64,12 @@ final class EngineSocket {
         this.environment = environment;
     }
 
-    /** Whether there is one, or could be. */
+    /** Returns whether an engine is running or can be started. */
     boolean isThere() {
         return found().isPresent() || podman().isPresent();
     }
 
-    /** The one that listens; starts it if need be. */
+    /** Returns the socket, starting Podman's service if necessary. */
     URI get() throws EngineException {
         Optional<URI> found = found();
         return found.isPresent() ? found.get() : started();

@@ -9,17 +9,19 @@ import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** What an instance finds in its file system beside its image. */
+/**
+ * Builds the files that are copied into a new instance: its authorized SSH key and its user data.
+ */
 record Outfit(InstanceItem instance) {
 
     private static final String SCRIPT = "var/lib/covey/user-data";
 
-    /** Where cloud-init looks before it asks any network (its data source NoCloud). */
+    /** The directory of cloud-init's NoCloud data source, which it checks before the network. */
     private static final String SEED = "var/lib/cloud/seed/nocloud/";
 
     /**
-     * Runs the script until it has succeeded once, then what the image runs. A snapshot holds the
-     * mark of another instance, whose id is in its name.
+     * Runs the script unless it has succeeded before, then the image's command. The marker file is
+     * named after the instance, because a snapshot contains another instance's marker.
      */
     private static final String FIRST =
             "f=/%s; [ -e \"$f.$0\" ] || { \"$f\" && : >\"$f.$0\"; } || exit; exec \"$@\""
@@ -33,17 +35,17 @@ record Outfit(InstanceItem instance) {
         return instance.getAuthorizedKey().isEmpty() && instance.getUserData().isEmpty();
     }
 
-    /** Whether something is to run before what the image runs. */
+    /** Returns whether the user data is a script to run before the image's command. */
     boolean hasScript() {
         return instance.getUserData().startsWith("#!");
     }
 
-    /** The command that runs the script, before the one that it is followed by. */
+    /** Returns the entrypoint that runs the script and then its own arguments. */
     List<String> beginning() {
         return List.of("/bin/sh", "-c", FIRST, instance.getId());
     }
 
-    /** All files as a tar archive, for the root directory. */
+    /** Returns all files as a tar archive to extract in the root directory. */
     byte[] archive() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {

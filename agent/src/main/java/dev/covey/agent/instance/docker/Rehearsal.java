@@ -19,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has Java load what the first container needs. Two seconds, which who waits for a lost worker's
- * instance does not have: a node that runs for {@code covey-warm} does this, whose cache of classes
- * has them then. Nothing real is asked: Podman would write its files on a machine that may never
- * run a container, and has to be as before once Covey is removed.
+ * Loads the Docker client's classes during {@code covey-warm}, so that the JVM's class cache
+ * includes them. This saves two seconds when a lost worker's instance is replaced. It calls a stub
+ * engine, because Podman would leave files on a machine that may never run a container.
  */
 public final class Rehearsal {
 
@@ -37,10 +36,10 @@ public final class Rehearsal {
     private Rehearsal() {}
 
     /**
-     * Lists the containers of an engine that only answers this.
+     * Lists the containers of a stub engine.
      *
-     * @param socket where it listens meanwhile
-     * @return how many there are: one, or none if this fails, which harms nothing
+     * @param socket where the stub listens
+     * @return the number of containers: 1, or 0 after a harmless failure
      */
     public static int run(Path socket, Names names, Tasks tasks, Clock clock) {
         Map<String, String> environment = Map.of(EngineSocket.VARIABLE, "unix://" + socket);

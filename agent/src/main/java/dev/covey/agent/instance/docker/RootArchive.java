@@ -14,11 +14,11 @@ import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
- * A root file system as an archive with one image, whose only layer it is: what {@code docker load}
- * takes (Docker Image Specification 1.2). Nothing of it is copied.
+ * Wraps a root file system in a single-layer image archive for {@code docker load} (Docker Image
+ * Specification 1.2), without copying it.
  *
  * @param digest SHA-256 of the file, hexadecimal
- * @param name that the image gets
+ * @param name the image's name
  */
 record RootArchive(Path file, String digest, String name) {
 
@@ -28,7 +28,7 @@ record RootArchive(Path file, String digest, String name) {
     private static final String PATH =
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** All of it, as it is read. */
+    /** Opens the archive as a stream. */
     InputStream open() throws IOException {
         long size = Files.size(file);
         return new SequenceInputStream(

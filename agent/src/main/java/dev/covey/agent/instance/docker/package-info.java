@@ -1,4 +1,4 @@
-/** Podman or Docker, by the Docker API: the only place that knows it. */
+/** Runs containers on Podman or Docker. No other package uses the Docker API. */
 @NullMarked
 package dev.covey.agent.instance.docker;
 

@@ -5,13 +5,14 @@ import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 
 /**
- * Keeps networks to themselves: only what is in one, and who asks for a published port, gets in.
+ * Generates the nftables rules that isolate private networks. A network accepts only its own
+ * traffic, replies, and connections to published ports.
  *
- * @param device by which other nodes are reached; the table of rules is called like it
+ * @param device the WireGuard device, which also names the table
  */
 record Fence(String node, String device, List<SegmentItem> segments) {
 
-    /** As nft(8) reads it: all of it takes effect at once. */
+    /** Returns input for nft(8) that applies atomically. */
     String rules() {
         StringBuilder text = new StringBuilder();
         text.append("table inet %1$s {}\nflush table inet %1$s\n".formatted(device));

@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes that a node has tunnels to, whatever networks they share.
+ * The WireGuard peers of a node, merged across all its networks.
  *
- * @param byKey what leads to each, by its public key
+ * @param byKey the peers by public key
  */
 record Peers(Map<String, Peer> byKey) {
 
-    /** So that a way through somebody's firewall or address translation stays open. */
+    /** Keeps firewall and NAT mappings open. */
     private static final int KEEP_ALIVE_SECONDS = 25;
 
-    /** One of them. */
+    /** A peer's endpoint and the addresses that are routed to it. */
     record Peer(String at, Set<String> addresses) {}
 
     static Peers of(List<SegmentItem> segments) {
@@ -47,7 +47,7 @@ record Peers(Map<String, Peer> byKey) {
         return all;
     }
 
-    /** As wg(8) reads it. */
+    /** Returns the configuration for wg(8). */
     String configuration(String privateKey, int port) {
         StringBuilder text = new StringBuilder("[Interface]\n");
         text.append("PrivateKey = %s\nListenPort = %d\n".formatted(privateKey, port));

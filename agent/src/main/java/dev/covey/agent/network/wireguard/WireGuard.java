@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Tunnels of one node. */
+/** Manages the WireGuard device, routes and firewall rules for one node's private networks. */
 public final class WireGuard implements Tunnels {
 
-    /** So that what comes through a tunnel fits into any path of today's Internet. */
+    /** Leaves room for WireGuard's overhead on typical internet paths. */
     private static final String LARGEST_PACKET = "1420";
 
     private static final Path DEVICES = Path.of("/sys/class/net");
@@ -38,12 +38,12 @@ public final class WireGuard implements Tunnels {
     private List<SegmentItem> carried = List.of();
 
     /**
-     * Looks what this machine has.
+     * Loads or generates the key, and checks whether this machine supports WireGuard.
      *
-     * @param node id
-     * @param keyFile where the private key is, or will be
-     * @param port UDP
-     * @param path where programs are looked for
+     * @param node the node's id
+     * @param keyFile holds the private key; created if missing
+     * @param port the UDP port
+     * @param path the directories to search for programs
      */
     public WireGuard(String node, Path keyFile, int port, String path, Randomness random)
             throws IOException {
@@ -66,7 +66,7 @@ public final class WireGuard implements Tunnels {
         return keys;
     }
 
-    /** Both are keys of X25519, in two ways of writing. */
+    /** Reality and WireGuard both use X25519 keys, in different base64 alphabets. */
     private static String standard(String urlSafe) {
         return Base64.getEncoder().encodeToString(Base64.getUrlDecoder().decode(urlSafe));
     }
@@ -115,7 +115,7 @@ public final class WireGuard implements Tunnels {
         }
     }
 
-    /** The kernel's own, or a process that goes on without this one. */
+    /** Uses the kernel module, or else a wireguard-go process that outlives the agent. */
     private void make() throws TunnelException {
         if (!programs.may("ip", "link", "add", device, "type", "wireguard")) {
             String program =
@@ -141,7 +141,7 @@ public final class WireGuard implements Tunnels {
         programs.must(changes.toString(), "ip", "-batch", "-");
     }
 
-    /** A bridge comes with its first container, and goes with the last. */
+    /** A bridge exists only while it has containers. */
     private static void joinUp(String bridge) throws TunnelException {
         if (Files.exists(DEVICES.resolve(bridge))) {
             set(SETTINGS.resolve("conf").resolve(bridge).resolve("proxy_arp"), "1");
@@ -155,7 +155,7 @@ public final class WireGuard implements Tunnels {
                 Files.writeString(setting, value);
             }
         } catch (NoSuchFileException e) {
-            // The bridge has just gone.
+            // The bridge has just been removed.
         } catch (IOException e) {
             throw new TunnelException("Cannot set %s: %s.".formatted(setting, e), e);
         }

@@ -1,7 +1,7 @@
 /**
- * Tunnels by WireGuard (wg(8)): one device on each node, to whose peers the addresses of their
- * instances lead. Bridges answer for addresses that are elsewhere (proxy ARP, RFC 1027), so that
- * all of a network looks like one wire. Nothing else gets in (nft(8)).
+ * Connects private networks across nodes with WireGuard (wg(8)). Each node has one device, with
+ * routes to the instances of its peers. Bridges answer ARP for remote addresses (proxy ARP, RFC
+ * 1027), so a network looks like one segment. Rules for nft(8) block all other traffic.
  */
 @NullMarked
 package dev.covey.agent.network.wireguard;

@@ -12,16 +12,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The certificate of a domain and the orders of it. */
+/** A domain's certificate and its past orders. */
 public record DomainRecord(Resource<DomainSpec, NoStatus> domain, Attempts attempts) {
 
     /** The parameter of an operation that holds the domain's id. */
     public static final String DOMAIN = "domain";
 
-    /** Covey asks what the service would ask first, so that few attempts reach it. */
+    /** Retry delay. It can be short because the self-check stops most failing attempts. */
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
-    /** As the store has it. */
+    /** Reads the domain's order history from the store. */
     public static DomainRecord of(Resources resources, Resource<DomainSpec, NoStatus> domain) {
         return new DomainRecord(
                 domain,
@@ -33,12 +33,12 @@ public record DomainRecord(Resource<DomainSpec, NoStatus> domain, Attempts attem
                                                 .equals(each.spec().parameters().get(DOMAIN))));
     }
 
-    /** What is shown. */
+    /** Returns the domain's current certificate. */
     public Optional<X509Certificate> certificate() {
         return domain.spec().certificate().map(held -> Pem.certificates(held.chain()).getFirst());
     }
 
-    /** When the next one is to be ordered, which may be past; empty for not as things stand. */
+    /** Returns when the next order is due, possibly in the past; empty if none is planned. */
     public Optional<Instant> next() {
         return domain.spec()
                 .acme()

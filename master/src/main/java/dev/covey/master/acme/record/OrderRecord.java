@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The masters' public certificate and the orders of it.
+ * The masters' public certificate and its past orders.
  *
  * @param settings where it comes from; empty if nobody has said
  * @param names that lead to masters, sorted; services issue certificates for no addresses
@@ -30,7 +30,7 @@ public record OrderRecord(
         Optional<PublicCertificate> held,
         Attempts attempts) {
 
-    /** Services bar who fails more often than a few times an hour. */
+    /** Retry delay. ACME servers allow only a few failures per hour. */
     private static final Duration AGAIN = Duration.ofHours(1);
 
     /** Copies the list. */
@@ -38,7 +38,7 @@ public record OrderRecord(
         names = List.copyOf(names);
     }
 
-    /** As the store has it. */
+    /** Reads the order history from the store. */
     public static OrderRecord of(Resources resources) {
         Optional<OwnClusterSpec> cluster =
                 resources.list(Type.OWN_CLUSTER).stream().map(Resource::spec).findFirst();
@@ -64,7 +64,7 @@ public record OrderRecord(
                 .toList();
     }
 
-    /** When the next one is to be ordered, which may be past; empty for not as things stand. */
+    /** Returns when the next order is due, possibly in the past; empty if none is planned. */
     public Optional<Instant> next() {
         if (settings.isEmpty() || names.isEmpty()) {
             return Optional.empty();

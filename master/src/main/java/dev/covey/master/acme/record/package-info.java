@@ -1,4 +1,4 @@
-/** When the masters' public certificate is due, read from settings, nodes and operations. */
+/** Computes when ACME certificates are due from settings, nodes and past operations. */
 @NullMarked
 package dev.covey.master.acme.record;
 

@@ -17,7 +17,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out who sent a request. Safe from any thread. */
+/**
+ * Identifies the caller of an API request by token, session cookie or forwarding headers.
+ * Thread-safe.
+ */
 public final class Authenticator {
 
     private static final String BEARER = "Bearer ";
@@ -26,9 +29,9 @@ public final class Authenticator {
     private final @Nullable LocalRoot root;
 
     /**
-     * Judges by cluster time.
+     * Creates an authenticator that checks expiry by cluster time.
      *
-     * @param root how root on this machine is recognised; null for not at all
+     * @param root authenticates root on this machine; null to disable
      */
     public Authenticator(InstantSource time, @Nullable LocalRoot root) {
         this.time = time;
@@ -36,8 +39,8 @@ public final class Authenticator {
     }
 
     /**
-     * Who it is as of a view; absent if nobody that the view knows. A cookie without the token that
-     * writes must repeat is refused.
+     * Returns the caller, or empty if the credentials are not valid in this view. Rejects a write
+     * that has a cookie but no CSRF token.
      */
     public Optional<Caller> caller(Request request, Resources resources) {
         Optional<Actor> forwarded = Forwarded.actor(request, resources);
@@ -50,7 +53,7 @@ public final class Authenticator {
                 : session(request, resources);
     }
 
-    /** True if the request carries something that could make its sender known. */
+    /** Returns whether the request carries credentials, valid or not. */
     public static boolean tries(Request request) {
         return request.header("Authorization").isPresent() || Cookies.value(request).isPresent();
     }

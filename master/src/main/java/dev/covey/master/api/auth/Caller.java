@@ -5,10 +5,10 @@ import dev.covey.model.Permission;
 import java.util.Optional;
 
 /**
- * Someone who is known.
+ * The authenticated sender of an API request.
  *
- * @param session how a browser is known
- * @param forwarded true if another master asks on the actor's behalf
+ * @param session present for browsers
+ * @param forwarded true if another master forwarded the request on the actor's behalf
  */
 public record Caller(Actor actor, Optional<Session> session, boolean forwarded) {
 
@@ -17,11 +17,11 @@ public record Caller(Actor actor, Optional<Session> session, boolean forwarded) 
      *
      * @param id hex SHA-256 of the cookie's value
      * @param admin id of the administrator
-     * @param mustChangePassword true until a given password was replaced
+     * @param mustChangePassword true until a generated password is replaced
      */
     public record Session(String id, String admin, boolean mustChangePassword) {}
 
-    /** True if it may change things. */
+    /** Returns whether the caller has the admin role. */
     public boolean isAdmin() {
         return actor.permission() == Permission.ADMIN;
     }

@@ -7,35 +7,34 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The session cookie and the token that writes must repeat beside it. The token is derived from the
- * cookie's value, so it needs no memory of its own, and another site that makes a browser send the
- * cookie cannot know it.
+ * Reads and writes the console's session cookie and its CSRF token. The token is derived from the
+ * cookie's value, so it needs no storage and other sites cannot know it.
  */
 public final class Cookies {
 
-    /** The header that repeats the token. */
+    /** The header that carries the CSRF token. */
     public static final String CSRF_HEADER = "Covey-Csrf";
 
     private static final String NAME = "covey_session";
 
     private Cookies() {}
 
-    /** The value of the cookie, if it was sent and looks like one. */
+    /** Returns the cookie's value, if present and well-formed. */
     public static Optional<String> value(Request request) {
         return request.cookie(NAME).filter(Tokens::isSession);
     }
 
-    /** The id of the session with a cookie's value. */
+    /** Returns the session id for a cookie value. */
     public static String sessionId(String value) {
         return Tokens.hash(value);
     }
 
-    /** The token that belongs to a cookie's value. */
+    /** Returns the CSRF token for a cookie value. */
     public static String csrf(String value) {
         return Digest.hex("covey csrf\0" + value);
     }
 
-    /** What is stored of the token. */
+    /** Returns the hash of the CSRF token, for storage. */
     public static String csrfHash(String value) {
         return Tokens.hash(csrf(value));
     }
@@ -49,7 +48,7 @@ public final class Cookies {
                 + life.toSeconds();
     }
 
-    /** The header that takes the cookie away. */
+    /** Returns the header value that deletes the cookie. */
     public static String clear() {
         return NAME + "=; Path=/; HttpOnly; Secure; SameSite=Strict; Max-Age=0";
     }

@@ -44,7 +44,7 @@ public final class FailedLoginAudit {
         private long attempts;
     }
 
-    /** Writes to a store, and tells minutes by cluster time. */
+    /** Creates an audit that writes to the store and uses cluster time. */
     public FailedLoginAudit(Store store, InstantSource time, Ids ids) {
         this.store = store;
         this.time = time;

@@ -22,15 +22,15 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * What one master says to another about the one it asks for. It is believed only beside the client
- * certificate of a node that is a master now.
+ * The headers with which a forwarding master identifies the original caller. They are trusted only
+ * together with the client certificate of a current master.
  */
 public final class Forwarded {
 
-    /** Says who asks: {@code KIND:NAME;role=admin|viewer}, the name percent-encoded. */
+    /** Names the caller: {@code KIND:NAME;role=admin|viewer}, the name percent-encoded. */
     public static final String ACTOR = "Covey-Actor";
 
-    /** Says where the request came from, and that it has been forwarded. */
+    /** Carries the client's address and marks the request as forwarded. */
     public static final String PEER = "Covey-Forwarded-For";
 
     /** The problem code for these headers without the current certificate of a master. */
@@ -50,7 +50,7 @@ public final class Forwarded {
                 + (actor.permission() == Permission.ADMIN ? "admin" : "viewer");
     }
 
-    /** Who asks; a header that is not beside a master's certificate is refused. */
+    /** Returns the forwarded actor. Rejects the header without a master's certificate. */
     static Optional<Actor> actor(Request request, Resources resources) {
         Optional<String> header = request.header(ACTOR);
         if (header.isEmpty()) {
@@ -67,7 +67,7 @@ public final class Forwarded {
                 new Actor(name, role.equals("admin") ? Permission.ADMIN : Permission.VIEWER));
     }
 
-    /** Where the request really comes from. */
+    /** Returns the original client's address. */
     public static InetAddress origin(Request request, Resources resources) {
         Optional<String> header = request.header(PEER);
         if (header.isEmpty()) {
@@ -99,7 +99,7 @@ public final class Forwarded {
         return node(leaf, resources).filter(node -> node.spec().master()).isPresent();
     }
 
-    /** The node whose certificate the client itself shows, if it is a member now. */
+    /** Returns the current member whose client certificate is on the connection. */
     public static Optional<Resource<NodeSpec, NodeStatus>> node(
             Request request, Resources resources) {
         return request.peer().chain().stream().findFirst().flatMap(leaf -> node(leaf, resources));

@@ -8,12 +8,12 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /**
- * Root on this master, who needs no login: it proves itself with a token from a file that only root
- * can read, over loopback or, where this master listens at one address only, from that address.
+ * Authenticates root on this master without a login. Root presents a token from a file that only it
+ * can read, and connects from loopback or from the master's own listen address.
  *
- * @param token made again at each start
+ * @param token regenerated at each start
  * @param node this master's name
- * @param listen where this master listens
+ * @param listen this master's listen address
  */
 public record LocalRoot(String token, String node, InetAddress listen) {
 
@@ -25,7 +25,7 @@ public record LocalRoot(String token, String node, InetAddress listen) {
                 : Optional.empty();
     }
 
-    /** Never the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "LocalRoot[" + node + "]";

@@ -11,12 +11,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the holder of a token may say about the one it asks for: a console that shows this cluster
- * has one token for all of its users. It can only give rights up, and its own name stays.
+ * The headers with which a token holder acts on behalf of a user, as a linked console does for all
+ * its users. They can only reduce permissions, and the token's name stays in the audit log.
  */
 public final class OnBehalf {
 
-    /** The header that asks for less, {@code viewer}; {@code admin} changes nothing. */
+    /** Header that lowers the role to {@code viewer}; {@code admin} has no effect. */
     public static final String ROLE = "Covey-Role";
 
     /** The header that names someone for the audit list, percent-encoded. */
@@ -26,7 +26,7 @@ public final class OnBehalf {
 
     private OnBehalf() {}
 
-    /** The header for someone's name, cut to what is taken. */
+    /** Returns the header value for a name, truncated to the maximum length. */
     public static String header(String name) {
         return URLEncoder.encode(
                 name.substring(0, Math.min(name.length(), LONGEST)), StandardCharsets.UTF_8);

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class PasswordHashingPool {
 
-    /** The rank of a caller who is known; it comes before all others, which are 0 or more. */
+    /** The rank of a trusted caller; it precedes all others, which are 0 or more. */
     public static final int FIRST = Integer.MIN_VALUE;
 
     static final int MAX_QUEUED = 16;

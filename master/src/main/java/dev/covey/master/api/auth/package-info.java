@@ -1,6 +1,6 @@
 /**
- * Who asks: sessions of browsers, tokens of programs, root on this machine, and other masters that
- * forward for someone. Also what slows down whoever guesses passwords.
+ * Authenticates API callers: browser sessions, API tokens, local root and forwarding masters. Also
+ * throttles password guessing.
  */
 @NullMarked
 package dev.covey.master.api.auth;

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One place where a machine will be dialled.
+ * An address and port of a joining machine that a master checks by dialing back.
  *
  * @param use what the port is for: {@code https}, {@code agents} or {@code raft}
  */
 public record Aim(Link link, String use, int port) {
 
-    /** Where others dial a node with these roles. Nobody dials a worker. */
+    /** Returns the targets that a node with these roles must expose; none for a worker. */
     public static List<Aim> at(Set<Role> roles, List<Link> links, Ports ports) {
         return links.stream().flatMap(link -> at(roles, link, ports)).toList();
     }

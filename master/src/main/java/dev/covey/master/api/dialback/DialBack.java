@@ -20,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Dials a machine at all its places at once and demands a proof that it is the one that asked.
- * Nothing of what is found there is told but whether it was that machine. Blocks for a few seconds
- * at most; safe from any thread.
+ * Checks that a joining machine is reachable by dialing its ports in parallel and asking it to
+ * prove its identity. Reveals no response data. Blocks for a few seconds at most. Thread-safe.
  */
 public final class DialBack {
 
@@ -37,10 +36,10 @@ public final class DialBack {
     private final Quota quota;
     private final Semaphore turns = new Semaphore(MOST_AT_ONCE);
 
-    /** What was found at one place. */
+    /** The result for one target. */
     public record Finding(Aim aim, Reached reached) {}
 
-    /** Dials on threads of its own. */
+    /** Creates a prober that dials on background tasks. */
     public DialBack(Tasks tasks, Ids ids, Clock clock) {
         this.tasks = tasks;
         this.ids = ids;
@@ -49,10 +48,10 @@ public final class DialBack {
     }
 
     /**
-     * Dials all places.
+     * Dials all targets.
      *
-     * @param joinString by which it was allowed: each has its share of what may be asked for
-     * @param origin where the machine comes from
+     * @param joinString the authorizing join string, which is rate-limited
+     * @param origin the source address of the request
      */
     public List<Finding> dial(
             String joinString, InetAddress origin, List<Aim> aims, DialProof proof) {
@@ -113,7 +112,7 @@ public final class DialBack {
         }
     }
 
-    /** Who is connected and says nothing, or breaks off, is somebody else. */
+    /** A peer that stays silent or disconnects counts as a different machine. */
     private boolean proven(Socket socket, DialProof proof) {
         try {
             socket.setSoTimeout(ANSWER_MILLIS);

@@ -4,16 +4,19 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 
-/** Which addresses a master dials because a stranger says so. */
+/**
+ * Restricts the addresses that a joining machine can make a master dial, to prevent server-side
+ * request forgery.
+ */
 final class Fence {
 
     private Fence() {}
 
     /**
-     * True if it may be dialled. Loopback and this machine's own addresses are for who is on this
-     * machine; link-local ones, where clouds answer with secrets (169.254.169.254), for nobody.
+     * Returns whether an address may be dialed. This machine's addresses are allowed only for local
+     * callers. Link-local ones, such as the cloud metadata service (169.254.169.254), never are.
      *
-     * @param origin where the one comes from who asks
+     * @param origin the caller's address
      */
     static boolean admits(InetAddress address, InetAddress origin) {
         if (address.isAnyLocalAddress()

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How often one join string has masters dial back. Remembers the latest; safe from any thread. */
+/**
+ * Limits dial-back checks per join string and minute. Tracks the most recently used strings.
+ * Thread-safe.
+ */
 final class Quota {
 
     static final int A_MINUTE = 20;
@@ -24,7 +27,7 @@ final class Quota {
         this.clock = clock;
     }
 
-    /** Refuses once too many were taken within a minute. */
+    /** Counts a check; throws if the limit is exceeded. */
     synchronized void take(String joinString) {
         long now = clock.nanos();
         Window known = windows.get(joinString);

@@ -1,13 +1,13 @@
 package dev.covey.master.api.dialback;
 
-/** What was found where a machine said that it is reached. */
+/** The result of dialing back one port of a joining machine. */
 public enum Reached {
-    /** The machine that asked. */
+    /** The joining machine answered. */
     YES,
-    /** Nobody: a closed port, a firewall, a wrong address. */
+    /** No connection: a closed port, a firewall or a wrong address. */
     SILENT,
-    /** Somebody else: it did not know the nonce. */
+    /** Another machine answered: it did not know the nonce. */
     ANOTHER,
-    /** It was not tried, for masters do not dial such an address. */
+    /** Not dialed, because the address is not allowed. */
     BARRED
 }

@@ -1,7 +1,7 @@
 /**
- * Dials a machine that wants to join, at the addresses and ports that it will be dialled at as a
- * member, so that a closed firewall is seen before anything is changed. Who may ask for it is for
- * the caller to judge; this package sees to it that nobody who may can search a network with it.
+ * Dials a joining machine on the ports it will serve as a member, to detect firewalls before
+ * anything is changed. The caller authorizes the check; this package keeps it from being used to
+ * scan networks.
  */
 @NullMarked
 package dev.covey.master.api.dialback;

@@ -5,12 +5,12 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
 
-/** Asks a linked cluster on a caller's behalf. Safe from any thread; blocks. */
+/** Forwards an API request to a linked cluster on the caller's behalf. Thread-safe; blocks. */
 @FunctionalInterface
 public interface Abroad {
 
     /**
-     * The linked cluster's answer to what was asked below its path.
+     * Returns the linked cluster's response.
      *
      * @throws dev.covey.model.ProblemException if there is none
      */

@@ -1,12 +1,12 @@
 package dev.covey.master.api.door;
 
-/** Who may call an endpoint. */
+/** The authorization that an API endpoint requires. */
 public enum Access {
-    /** Everyone, known or not. */
+    /** No authentication required. */
     PUBLIC,
-    /** Whoever is on this machine, and everyone who is known. */
+    /** Loopback clients and authenticated callers. */
     NEARBY,
-    /** Everyone who is known, even while a password must be changed. */
+    /** Any authenticated caller, even one who must change their password. */
     OWN,
     /** Administrators, viewers, and nodes of this cluster that show their certificate. */
     MEMBER,

@@ -14,16 +14,16 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * One request of someone who may make it.
+ * An authorized API request, as passed to an endpoint's handler.
  *
- * @param variables of the path, decoded
- * @param known absent only where everyone may call
- * @param requestId what the caller chose, or a new one
+ * @param variables decoded path variables
+ * @param known the caller; empty if admitted without a token or session
+ * @param requestId chosen by the caller, or generated
  */
 public record Call(
         Request request, Map<String, String> variables, Optional<Caller> known, String requestId) {
 
-    /** The header that makes a write repeatable once. */
+    /** The header that makes a write idempotent. */
     public static final String REQUEST_ID = "Request-Id";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
@@ -46,7 +46,7 @@ public record Call(
                         .matches(".*/instances/[^/]+(:restart|/commands.*)");
     }
 
-    /** Who asks. */
+    /** Returns the authenticated caller. */
     public Caller caller() {
         return known.orElseThrow();
     }
@@ -60,7 +60,7 @@ public record Call(
         return value;
     }
 
-    /** What is asked for, so that it is done once: method, path and body. */
+    /** Returns the request id with method, path and body, for deduplication. */
     public Asked asked() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes(Json.utf8(request.method() + " " + request.target().path() + "\n"));

@@ -23,7 +23,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers every request; never throws. Safe from any thread. */
+/**
+ * Routes and authorizes every API request, then handles it locally or forwards it. Never throws.
+ * Thread-safe.
+ */
 public final class Door implements Function<Request, Response> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Door.class);
@@ -35,10 +38,10 @@ public final class Door implements Function<Request, Response> {
     private final Ids ids;
 
     /**
-     * What answers what is not answered here.
+     * Handlers for requests that no local endpoint answers.
      *
-     * @param abroad asks linked clusters
-     * @param pages what is served under paths without an endpoint
+     * @param abroad forwards to linked clusters
+     * @param pages serves paths without an endpoint
      */
     public record Elsewhere(
             Leadership leadership,
@@ -46,7 +49,7 @@ public final class Door implements Function<Request, Response> {
             Abroad abroad,
             Function<Request, Response> pages) {}
 
-    /** A door to endpoints. */
+    /** Creates a router for the given endpoints. */
     public Door(
             List<Endpoint> endpoints,
             Authenticator authenticator,
@@ -156,7 +159,7 @@ public final class Door implements Function<Request, Response> {
         return Optional.of(caller);
     }
 
-    /** Whoever logged in a moment ago on another master may not be known here yet. */
+    /** Falls back to a fresh view, because a new session may not have been replicated here yet. */
     private Optional<Caller> known(Request request) {
         Optional<Caller> here = authenticator.caller(request, reader.local());
         return here.isPresent() || !Authenticator.tries(request)

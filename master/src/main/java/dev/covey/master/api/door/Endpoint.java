@@ -3,10 +3,10 @@ package dev.covey.master.api.door;
 import dev.covey.master.api.http.HttpRoute;
 import dev.covey.master.api.http.Method;
 
-/** A route with everything that is to be known of it. */
+/** One API operation: its route, required access, forwarding policy, documentation and handler. */
 public record Endpoint(HttpRoute route, Access access, Reach reach, Doc doc, Handler handler) {
 
-    /** The path under which everything of this cluster is. */
+    /** The base path of this cluster's resources. */
     public static final String SELF = "/v1/clusters/self";
 
     /** An endpoint that only reads this master's copy of the store. */
@@ -14,17 +14,17 @@ public record Endpoint(HttpRoute route, Access access, Reach reach, Doc doc, Han
         return new Endpoint(HttpRoute.of(Method.GET, path), access, Reach.LOCAL, doc, handler);
     }
 
-    /** An endpoint whose answer has live figures. */
+    /** Creates an endpoint whose response includes live metrics. */
     public static Endpoint live(String path, Access access, Doc doc, Handler handler) {
         return new Endpoint(HttpRoute.of(Method.GET, path), access, Reach.LIVE, doc, handler);
     }
 
-    /** An endpoint that takes a body, changes nothing, and is answered by the master asked. */
+    /** Creates a read-only POST endpoint that is never forwarded. */
     public static Endpoint asks(String path, Access access, Doc doc, Handler handler) {
         return new Endpoint(HttpRoute.of(Method.POST, path), access, Reach.LOCAL, doc, handler);
     }
 
-    /** An endpoint that changes something. */
+    /** Creates an endpoint that runs on the active master. */
     public static Endpoint writes(
             Method method, String path, Access access, Doc doc, Handler handler) {
         return new Endpoint(HttpRoute.of(method, path), access, Reach.ACTIVE, doc, handler);

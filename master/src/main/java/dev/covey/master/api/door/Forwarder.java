@@ -3,18 +3,17 @@ package dev.covey.master.api.door;
 import dev.covey.master.api.http.Response;
 import java.util.Optional;
 
-/** Asks the active master on a caller's behalf. Safe from any thread; blocks. */
+/** Forwards an API request to the active master on the caller's behalf. Thread-safe; blocks. */
 @FunctionalInterface
 public interface Forwarder {
 
-    /** For a master that is alone. */
+    /** Never forwards; for a single master. */
     Forwarder NONE = call -> Optional.empty();
 
     /**
-     * The active master's answer; empty if there is none that can be reached, in which case nothing
-     * was done.
+     * Returns the active master's response, or empty if it is unreachable and nothing was done.
      *
-     * @throws dev.covey.model.ProblemException if the outcome is not known
+     * @throws dev.covey.model.ProblemException if the outcome is unknown
      */
     Optional<Response> forward(Call call);
 }

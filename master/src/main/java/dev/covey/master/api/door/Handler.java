@@ -2,10 +2,13 @@ package dev.covey.master.api.door;
 
 import dev.covey.master.api.http.Response;
 
-/** Answers calls. A refusal is a {@link dev.covey.model.ProblemException}; may block. */
+/**
+ * Handles the calls to one API endpoint. Rejects a call by throwing {@link
+ * dev.covey.model.ProblemException}. May block.
+ */
 @FunctionalInterface
 public interface Handler {
 
-    /** The answer. */
+    /** Returns the response to a call. */
     Response handle(Call call);
 }

@@ -3,7 +3,7 @@ package dev.covey.master.api.door;
 import dev.covey.master.api.http.Response;
 import java.util.Map;
 
-/** Headers that every answer carries unless it says otherwise. */
+/** Adds default security headers to every HTTP response. */
 public final class Hardening {
 
     private static final Map<String, String> HEADERS =
@@ -17,7 +17,7 @@ public final class Hardening {
 
     private Hardening() {}
 
-    /** The answer with those that it lacks. */
+    /** Returns the response with any missing security headers added. */
     public static Response of(Response response) {
         Response hardened = response;
         for (Map.Entry<String, String> header : HEADERS.entrySet()) {

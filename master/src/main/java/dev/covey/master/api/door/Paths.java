@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code /v1/clusters/{name}/{id}/…} is another name of {@code /v1/clusters/self/…}, or what a
- * linked cluster has there: the id decides, whatever the name says, so a former name works.
+ * Resolves {@code /v1/clusters/{name}/{id}/…} to {@code /v1/clusters/self/…} or to a linked
+ * cluster. Only the id matters, so former names still work.
  */
 final class Paths {
 
-    /** The place of the id. */
+    /** Index of the id segment. */
     private static final int ID = 3;
 
     private Paths() {}
 
     /**
-     * Where a path leads.
+     * A resolved path.
      *
-     * @param segments as they are if it leads to this cluster
-     * @param linked the cluster that is to be asked instead, if it is below one
+     * @param segments the path to route locally
+     * @param linked the linked cluster to forward to instead, if any
      */
     record Way(List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
 
@@ -62,7 +62,10 @@ final class Paths {
         return new Way(canonical, Optional.empty());
     }
 
-    /** What is below the alias itself, such as {@code self/masters} or {@code self/mail:test}. */
+    /**
+     * Matches paths directly under the alias, such as {@code self/masters} or {@code
+     * self/mail:test}.
+     */
     private static boolean isVerbOfSelf(List<String> segments) {
         return segments.get(2).equals("self")
                 && segments.get(3).matches("[a-z]+(-[a-z]+)*(:[a-z]+)?");

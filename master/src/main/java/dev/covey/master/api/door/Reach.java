@@ -1,13 +1,13 @@
 package dev.covey.master.api.door;
 
-/** Which master answers. */
+/** Determines whether a standby answers an endpoint itself or forwards to the active master. */
 public enum Reach {
-    /** Any, from its own copy of the store. */
+    /** Any master answers from its own copy of the store. */
     LOCAL,
     /**
-     * The active one, because the answer has live figures; where there is none, any without them.
+     * The active master answers, with live metrics; if it is unreachable, the local master does.
      */
     LIVE,
-    /** The active one only. */
+    /** Only the active master answers. */
     ACTIVE
 }

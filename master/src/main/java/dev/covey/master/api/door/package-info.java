@@ -1,6 +1,6 @@
 /**
- * What every request goes through: its route, who asks, whether they may, which master answers, and
- * how a refusal becomes an answer. Handlers behind it see a {@link dev.covey.master.api.door.Call}.
+ * The pipeline of every API request: routing, authentication, authorization, forwarding and error
+ * mapping. Handlers receive a {@link dev.covey.master.api.door.Call}.
  */
 @NullMarked
 package dev.covey.master.api.door;

@@ -38,7 +38,10 @@ import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards over HTTPS with this master's client certificate. Safe from any thread. */
+/**
+ * Forwards a standby's API requests to the active master over HTTPS, with this master's client
+ * certificate. Thread-safe.
+ */
 public final class MasterForwarder implements Forwarder {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterForwarder.class);
@@ -47,7 +50,7 @@ public final class MasterForwarder implements Forwarder {
     private static final Duration FIRST_BYTE = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** A master that has handed over in order still answers what it was asked. */
+    /** Grace period: after an orderly handover the old master still answers pending requests. */
     private static final int POLLS_AFTER_REPLACEMENT = 5;
 
     private static final int CHUNK = 16 * 1024;
@@ -81,7 +84,7 @@ public final class MasterForwarder implements Forwarder {
     private final Supplier<HttpClient> newClient;
     private volatile HttpClient client;
 
-    /** By which way a master is dialled, if it has several. */
+    /** Selects the link on which to dial a master that has several. */
     @FunctionalInterface
     public interface Ways {
         /** Where to dial a master whose API has this address. */
@@ -89,12 +92,12 @@ public final class MasterForwarder implements Forwarder {
     }
 
     /**
-     * Forwards from one master.
+     * Creates a forwarder.
      *
      * @param self this master's node id
-     * @param ways by which other masters are dialled
+     * @param ways selects the links to other masters
      * @param tls presents this node's certificate and trusts the cluster's servers
-     * @param executor runs what the HTTP client needs to run
+     * @param executor runs the HTTP client's tasks
      */
     public MasterForwarder(
             Reader reader,
@@ -218,9 +221,7 @@ public final class MasterForwarder implements Forwarder {
         return request.build();
     }
 
-    /**
-     * By address, because a host name would take the place of the name that the cluster asks for.
-     */
+    /** Uses the IP address, because a host name would override the cluster's SNI name. */
     private static URI uri(Call call, Endpoint to) throws UnknownHostException {
         InetAddress address = InetAddress.getByName(to.host());
         String host = new Endpoint(address.getHostAddress(), to.port()).toString();

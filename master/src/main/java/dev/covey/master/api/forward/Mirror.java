@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Brings the active master's live figures to a standby every second, so that its own streams show
- * them and its subscriptions weigh the load. One thread at a time steps it.
+ * Copies the active master's live metrics to a standby every second, for its watch streams and
+ * load-aware subscriptions. Runs on one thread at a time.
  */
 public final class Mirror {
 
@@ -44,7 +44,7 @@ public final class Mirror {
     private final Ids ids;
     private int failures;
 
-    /** Asks by a forwarder, which finds the active master. */
+    /** Creates a mirror that polls through the given forwarder. */
     public Mirror(Forwarder forwarder, Leadership leadership, Telemetry telemetry, Ids ids) {
         this.forwarder = forwarder;
         this.leadership = leadership;
@@ -52,7 +52,7 @@ public final class Mirror {
         this.ids = ids;
     }
 
-    /** Begins to look. */
+    /** Starts polling. */
     public Tasks.Cancel start(Tasks tasks) {
         return tasks.every(SECOND, this::look);
     }
@@ -76,7 +76,7 @@ public final class Mirror {
         try {
             return forwarder.forward(call()).filter(a -> a.status() == 200).map(Mirror::figures);
         } catch (ProblemException e) {
-            return Optional.empty(); // what answered was no master of this version
+            return Optional.empty(); // the peer is not a master of this version
         }
     }
 

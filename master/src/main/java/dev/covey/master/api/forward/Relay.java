@@ -9,9 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Passes the events of a linked cluster on as they come. A stream that falls silent is ended, since
- * masters give a sign of life every few seconds, and so is one whose event does not end. Safe from
- * any thread.
+ * Relays a linked cluster's event stream to a client. Closes the stream if an event is too large or
+ * if keep-alives, which masters send every few seconds, stop. Thread-safe.
  */
 public final class Relay {
 
@@ -23,12 +22,12 @@ public final class Relay {
     private final Clock clock;
     private final Duration silence;
 
-    /** Ends silent streams by these tasks. */
+    /** Creates a relay with the default idle timeout. */
     public Relay(Tasks tasks, Clock clock) {
         this(tasks, clock, SILENCE);
     }
 
-    /** Ends streams that are silent for so long. */
+    /** Creates a relay with the given idle timeout. */
     Relay(Tasks tasks, Clock clock, Duration silence) {
         this.tasks = tasks;
         this.clock = clock;
@@ -72,9 +71,9 @@ public final class Relay {
 
     private static void close(InputStream events) {
         try {
-            events.close(); // whoever reads it wakes up
+            events.close(); // unblocks the reader
         } catch (IOException e) {
-            // It is at its end either way.
+            // The stream is finished either way.
         }
     }
 }

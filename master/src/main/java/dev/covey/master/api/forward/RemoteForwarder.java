@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Passes requests on to linked clusters, with this cluster's token there and no more rights than
- * the caller has here. Safe from any thread.
+ * Forwards requests to linked clusters with the link's token, limited to the caller's local role.
+ * Thread-safe.
  */
 public final class RemoteForwarder implements Abroad {
 
@@ -43,7 +43,7 @@ public final class RemoteForwarder implements Abroad {
     private static final List<String> HANDED_BACK =
             List.of("ETag", "Retry-After", "Request-Id", "Covey-Revision", "Covey-Stale-Seconds");
 
-    /** What no browser takes for a page of this console. */
+    /** Media types that a browser will not treat as a page of this console. */
     private static final Set<String> SHOWN =
             Set.of(
                     "",
@@ -56,7 +56,7 @@ public final class RemoteForwarder implements Abroad {
     private final Seals seals;
     private final Relay relay;
 
-    /** Asks with a client; streams go through a relay. */
+    /** Creates a forwarder; event streams go through the relay. */
     public RemoteForwarder(RemoteClient client, Seals seals, Relay relay) {
         this.client = client;
         this.seals = seals;
@@ -100,7 +100,7 @@ public final class RemoteForwarder implements Abroad {
                 call.requestId());
     }
 
-    /** What is below the cluster's own path, as it was sent. */
+    /** Returns the raw path after the cluster prefix. */
     private static String below(Call call) {
         return call.request().target().path().split("/", SEGMENTS_BEFORE + 1)[SEGMENTS_BEFORE];
     }
@@ -134,7 +134,7 @@ public final class RemoteForwarder implements Abroad {
                 .orElse(response);
     }
 
-    /** A 401 of theirs would end the session here. */
+    /** Wraps an unexpected response. Passing on a 401 would log the user out of this console. */
     private static ProblemException strange(Resource<?, ?> cluster, int status) {
         String why =
                 status == 401

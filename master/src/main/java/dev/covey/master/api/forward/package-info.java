@@ -1,6 +1,6 @@
 /**
- * Forwarding: what a standby cannot answer itself it asks the active master, as itself and on the
- * caller's behalf, and hands back the answer as it comes. Live figures it fetches by itself.
+ * Forwards API requests to the active master or to a linked cluster on the caller's behalf. Also
+ * mirrors live metrics to standbys.
  */
 @NullMarked
 package dev.covey.master.api.forward;

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the fields of a JSON object that a stranger sent. A field of another type is refused by its
- * name, a field that nobody asked for by {@link #end()}. For one thread.
+ * Reads typed fields from an untrusted JSON request body. A wrong type is rejected with the field's
+ * name; {@link #end()} rejects unknown fields. Not thread-safe.
  */
 final class Fields {
 
@@ -37,12 +37,12 @@ final class Fields {
         this.prefix = prefix;
     }
 
-    /** A text, if it is there. */
+    /** Returns an optional string. */
     Optional<String> optionalText(String name) {
         return value(name).map(v -> checked(v, v.isString(), name, "a string").stringValue());
     }
 
-    /** A whole number, if it is there. */
+    /** Returns an optional integer. */
     Optional<Long> number(String name) {
         return value(name)
                 .map(
@@ -52,12 +52,12 @@ final class Fields {
                         });
     }
 
-    /** A number that need not be whole, if it is there. */
+    /** Returns an optional decimal number. */
     Optional<Double> decimal(String name) {
         return value(name).map(v -> checked(v, v.isNumber(), name, "a number").doubleValue());
     }
 
-    /** A whole number within bounds, if it is there. */
+    /** Returns an optional integer within the bounds. */
     Optional<Integer> number(String name, int least, int most) {
         return number(name)
                 .map(
@@ -67,23 +67,23 @@ final class Fields {
                         });
     }
 
-    /** True or false, if it is there. */
+    /** Returns an optional boolean. */
     Optional<Boolean> flag(String name) {
         return value(name)
                 .map(v -> checked(v, v.isBoolean(), name, "true or false").booleanValue());
     }
 
-    /** A date in the form of RFC 3339, if it is there. */
+    /** Returns an optional RFC 3339 timestamp. */
     Optional<Instant> instant(String name) {
         return optionalText(name).map(text -> instant(name, text));
     }
 
-    /** A list of texts, if it is there. */
+    /** Returns an optional list of strings. */
     Optional<List<String>> texts(String name) {
         return value(name).map(v -> texts(name, v));
     }
 
-    /** The changes of an object of texts, in which null takes an entry away. */
+    /** Returns a merge patch of a string map, in which null removes an entry. */
     Map<String, Optional<String>> changes(String name) {
         Map<String, Optional<String>> changes = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> entry :
@@ -96,12 +96,12 @@ final class Fields {
         return changes;
     }
 
-    /** An object with fields of its own, if it is there; its {@link #end()} must be called too. */
+    /** Returns an optional nested object. Call its {@link #end()} too. */
     Optional<Fields> fields(String name) {
         return value(name).map(v -> new Fields(object(name, v), prefix + name + "."));
     }
 
-    /** A list of objects, if it is there. */
+    /** Returns an optional list of objects. */
     Optional<List<Fields>> list(String name) {
         return value(name).map(v -> list(name, v));
     }
@@ -113,7 +113,7 @@ final class Fields {
         return list;
     }
 
-    /** Refuses fields that nobody asked for. */
+    /** Rejects fields that were not read. */
     void end() {
         for (String name : object.propertyNames()) {
             if (!asked.contains(name)) {
@@ -163,7 +163,7 @@ final class Fields {
         return refused(prefix + name, "given", "missing");
     }
 
-    /** What is refused is not repeated: it may be a secret. */
+    /** The error omits the rejected value, which may be a secret. */
     private JsonNode checked(JsonNode value, boolean holds, String name, String expected) {
         if (!holds) {
             throw refused(prefix + name, expected, "something else");

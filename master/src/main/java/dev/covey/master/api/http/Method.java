@@ -2,7 +2,7 @@ package dev.covey.master.api.http;
 
 import java.util.Optional;
 
-/** The request methods that are served. */
+/** The HTTP methods that the API supports. */
 public enum Method {
     GET,
     HEAD,

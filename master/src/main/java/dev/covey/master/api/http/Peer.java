@@ -5,9 +5,9 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * Who is at the other end of the connection.
+ * The client of an HTTP connection.
  *
- * @param address where it comes from
+ * @param address its source address
  * @param chain the client certificate that the handshake verified, leaf first; empty for none
  */
 public record Peer(InetAddress address, List<X509Certificate> chain) {

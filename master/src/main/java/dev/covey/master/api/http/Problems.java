@@ -5,14 +5,17 @@ import dev.covey.model.json.Json;
 import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes problem details (RFC 9457) of refusals: the one place where a refusal gets a status. */
+/**
+ * Converts problems to HTTP error responses (RFC 9457). This is the only place that maps them to
+ * status codes.
+ */
 public final class Problems {
 
     private static final String TYPE = "application/problem+json";
 
     private Problems() {}
 
-    /** The answer to a refused request. */
+    /** Returns the error response for a problem. */
     public static Response response(Problem problem) {
         Response response = Response.of(status(problem), TYPE, Json.bytes(details(problem)));
         return switch (problem) {
@@ -35,7 +38,7 @@ public final class Problems {
         };
     }
 
-    /** The answer to a request that met a mistake of ours; the details are in the log only. */
+    /** Returns a 500 response. The details go only to the log. */
     public static Response internal() {
         ObjectNode details = Json.object();
         details.put("type", "urn:covey:problem:internal");
@@ -46,7 +49,7 @@ public final class Problems {
         return Response.of(500, TYPE, Json.bytes(details));
     }
 
-    /** The status that belongs to a refusal. */
+    /** Returns the HTTP status for a problem. */
     public static int status(Problem problem) {
         return switch (problem) {
             case Problem.Invalid _ -> 400;
@@ -64,7 +67,7 @@ public final class Problems {
         };
     }
 
-    /** The content of the answer. */
+    /** Returns the response body for a problem. */
     public static ObjectNode details(Problem problem) {
         int status = status(problem);
         ObjectNode details =

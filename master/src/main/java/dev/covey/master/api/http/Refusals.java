@@ -3,7 +3,10 @@ package dev.covey.master.api.http;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 
-/** The refusals of HTTP itself. Their codes decide the status of the answer. */
+/**
+ * Creates exceptions for HTTP-level errors, such as an unknown path. Their codes determine the
+ * response status.
+ */
 public final class Refusals {
 
     static final String NO_SUCH_PATH = "no_such_path";

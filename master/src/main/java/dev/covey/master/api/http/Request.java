@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One request. For the thread that handles it. */
+/**
+ * An incoming HTTP request, independent of the server library. Confined to the thread that handles
+ * it.
+ */
 public final class Request {
 
     /** The largest body that is read, in bytes. */
@@ -47,23 +50,23 @@ public final class Request {
         this.onAuthenticated = onAuthenticated;
     }
 
-    /** Lifts the limits for strangers from this request and its connection. */
+    /** Lifts the limits for anonymous clients from this request and its connection. */
     public void markAuthenticated() {
         largestBody = LARGEST_BODY;
         onAuthenticated.run();
     }
 
-    /** What is to be done. */
+    /** Returns the HTTP method. */
     public Method method() {
         return method;
     }
 
-    /** What it is to be done to. */
+    /** Returns the path and query. */
     public Target target() {
         return target;
     }
 
-    /** Who is at the other end. */
+    /** Returns the client's address and certificates. */
     public Peer peer() {
         return peer;
     }

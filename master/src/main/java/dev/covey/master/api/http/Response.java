@@ -8,20 +8,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One answer.
+ * An immutable HTTP response, as returned by API handlers.
  *
  * @param headers in the order they are sent
  */
 public record Response(int status, Map<String, String> headers, Content content) {
 
-    /** What follows the headers. */
+    /** The response body. */
     public sealed interface Content {
 
         /** Bytes of a known length; never to be written to. */
         @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
         record Bytes(byte[] bytes) implements Content {}
 
-        /** Bytes that come over time; ends when the writer returns or the peer has gone. */
+        /** A streamed body; it closes when the writer returns or the client disconnects. */
         record Stream(Writer writer) implements Content {}
     }
 
@@ -60,19 +60,19 @@ public record Response(int status, Map<String, String> headers, Content content)
         return new Response(status, headers, new Content.Bytes(bytes));
     }
 
-    /** 200 with content that comes over time. */
+    /** Returns a 200 response with a streamed body. */
     public static Response stream(String type, Writer writer) {
         return new Response(200, Map.of("Content-Type", type), new Content.Stream(writer));
     }
 
-    /** The same with one more header, which replaces one of that name. */
+    /** Returns a copy with a header added or replaced. */
     public Response with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);
         return new Response(status, more, content);
     }
 
-    /** The same without a body but with its length, as an answer to HEAD. */
+    /** Returns a copy without the body but with its length, for HEAD. */
     public Response withoutBody() {
         return switch (content) {
             case Content.Bytes(byte[] bytes) ->

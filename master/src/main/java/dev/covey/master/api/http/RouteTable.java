@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what serves a request: a tree of path segments in which literals win over variables.
- * Immutable once built; safe from any thread.
+ * Matches HTTP requests to routes, using a tree of path segments in which literals win over
+ * variables. Thread-safe once built.
  *
- * @param <T> what a route leads to
+ * @param <T> the value attached to a route
  */
 public final class RouteTable<T> {
 
@@ -30,7 +30,7 @@ public final class RouteTable<T> {
     private final Tree root = new Tree();
     private final Map<HttpRoute, T> all = new LinkedHashMap<>();
 
-    /** Adds a route; the same twice is a mistake. */
+    /** Adds a route; throws if it is a duplicate. */
     public void add(HttpRoute route, T value) {
         if (all.put(route, value) != null) {
             throw new IllegalArgumentException("two routes " + route);
@@ -55,7 +55,7 @@ public final class RouteTable<T> {
         return lookup(method, segments).orElseThrow(Refusals::noSuchPath);
     }
 
-    /** Like {@link #find}, but an unknown path is no refusal. */
+    /** Like {@link #find}, but returns empty for an unknown path. */
     public Optional<Match<T>> lookup(Method method, List<String> segments) {
         Tree tree = descend(root, segments, 0);
         if (tree == null) {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes server-sent events (WHATWG HTML, 9.2). For one thread. */
+/** Writes server-sent events (WHATWG HTML, 9.2). Not thread-safe. */
 public final class Sse {
 
     /** The media type. */
@@ -38,7 +38,7 @@ public final class Sse {
         out.flush();
     }
 
-    /** Makes all that was sent reach the peer. */
+    /** Flushes buffered events to the client. */
     public void flush() throws IOException {
         out.flush();
     }

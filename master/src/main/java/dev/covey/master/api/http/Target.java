@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a request asks for: the decoded segments of its path and the parameters of its query (RFC
- * 3986). What could mean two things is refused: dot segments, empty segments, encoded control
- * characters, doubled parameters.
+ * The target of an HTTP request: decoded path segments and query parameters (RFC 3986). Ambiguous
+ * input is rejected: dot segments, empty segments, encoded control characters, duplicate
+ * parameters.
  *
- * @param path as it was sent, without the query
- * @param rawQuery as it was sent, without the question mark; empty for none
- * @param segments of the path, decoded; empty for the root
- * @param query parameters, decoded
+ * @param path the raw path, without the query
+ * @param rawQuery the raw query, without the question mark; empty for none
+ * @param segments the decoded path segments; empty for the root
+ * @param query the decoded parameters
  */
 public record Target(
         String path, String rawQuery, List<String> segments, Map<String, String> query) {
@@ -47,7 +47,9 @@ public record Target(
         return Optional.ofNullable(query.get(name));
     }
 
-    /** True if a query parameter is {@code true}; what is neither true nor false is refused. */
+    /**
+     * Returns whether a query parameter is {@code true}. Rejects values other than true and false.
+     */
     public boolean flag(String name) {
         String value = query.getOrDefault(name, "false");
         if (!value.equals("true") && !value.equals("false")) {

@@ -1,7 +1,7 @@
 /**
- * HTTP as the handlers see it: requests, responses, routes and event streams, without any server
- * library. Bad input ends here as a {@link dev.covey.model.Problem}; every answer to one is problem
- * details (RFC 9457).
+ * HTTP types for API handlers, independent of any server library: requests, responses, routes and
+ * event streams. Bad input is rejected with a {@link dev.covey.model.Problem}, which is sent as
+ * problem details (RFC 9457).
  */
 @NullMarked
 package dev.covey.master.api.http;

@@ -27,7 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Which resources look different after rows have changed. For one thread. */
+/**
+ * Maps changed store rows to the resources that a watch stream must send again. Not thread-safe.
+ */
 final class Affected {
 
     private static final Map<String, Kind> WORDS =
@@ -39,21 +41,21 @@ final class Affected {
     private final Map<Long, String> users = new HashMap<>();
 
     /**
-     * Looks for these kinds.
+     * Creates a mapper for the watched kinds.
      *
-     * @param cluster id of the cluster, whose counts change with its resources
+     * @param cluster id of this cluster, whose counts change with its resources
      */
     Affected(Set<Kind> wanted, Optional<String> cluster) {
         this.wanted = wanted;
         this.cluster = cluster.orElse(null);
     }
 
-    /** Takes note of a user, whose counter is found by number. */
+    /** Indexes a user by number, which is the key of its traffic counter. */
     void user(String id, UserSpec user) {
         users.put(user.number(), id);
     }
 
-    /** What looks different now that rows have changed. */
+    /** Returns the keys of the resources affected by the changes. */
     Set<Key> by(Collection<RowChange> changes, Resources now) {
         Set<Key> keys = new LinkedHashSet<>();
         for (RowChange change : changes) {
@@ -136,7 +138,7 @@ final class Affected {
         return route.isEmpty() ? Optional.empty() : Optional.of(new Key(Kind.ROUTE, route));
     }
 
-    /** The cluster that a domain leads to. */
+    /** Returns the key of the cluster that a domain routes to. */
     private static Key elastic(Row row) {
         return new Key(Kind.CLUSTER, ((DomainSpec) spec(Kind.DOMAIN, row)).cluster());
     }
@@ -149,7 +151,7 @@ final class Affected {
         return Rows.read(kind, row.value(), row.modRevision(), Optional.empty());
     }
 
-    /** The resource whose specification or status a row is. */
+    /** Returns the key of the resource that a spec or status row belongs to. */
     private static Optional<Key> resource(String row) {
         String[] parts = row.split("/", 3);
         boolean resource = parts.length == 3 && (parts[0].equals("r") || parts[0].equals("s"));

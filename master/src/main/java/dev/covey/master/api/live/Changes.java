@@ -14,22 +14,22 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The rows of the store that change, taken by one thread while the store delivers on another. When
- * more wait than there is room for, the taker has to start again.
+ * A bounded queue that passes row changes from the store's thread to a watch stream. If it
+ * overflows, the consumer must resync.
  */
 final class Changes implements AutoCloseable {
 
     private static final int ROOM = 10_000;
     private static final int MOST_AT_ONCE = 2_000;
 
-    /** Everything that resources are made of lies between these: counters, rows, status, marks. */
+    /** Covers all rows that affect resources: counters, specs, statuses and usage marks. */
     private static final KeyRange WATCHED = new KeyRange(Bytes.of("c/"), Bytes.of("v"));
 
     /**
-     * What was taken.
+     * A batch of changes.
      *
-     * @param revision up to which everything is in it
-     * @param broken true if something is missing: start again
+     * @param revision the revision up to which it is complete
+     * @param broken true if changes were lost and the consumer must resync
      */
     record Taken(List<RowChange> rows, long revision, boolean broken) {}
 
@@ -40,7 +40,7 @@ final class Changes implements AutoCloseable {
     private volatile boolean broken;
     private long seen;
 
-    /** Takes changes after a revision. */
+    /** Starts watching after the given revision. */
     Changes(Store store, long after) {
         this.seen = after;
         this.watch = store.watch(WATCHED, after, this::delivered);
@@ -58,7 +58,7 @@ final class Changes implements AutoCloseable {
         }
     }
 
-    /** Waits for changes at most that long. */
+    /** Waits for changes, up to the given timeout. */
     Taken take(Duration longest) throws InterruptedException {
         List<RowChange> rows = new ArrayList<>();
         Piece piece = pieces.poll(longest.toNanos(), TimeUnit.NANOSECONDS);

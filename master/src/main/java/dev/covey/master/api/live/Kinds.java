@@ -15,7 +15,7 @@ public final class Kinds {
 
     private Kinds() {}
 
-    /** The types of a kind. */
+    /** Returns the type descriptor of a kind. */
     public static Type<? extends Spec, ? extends Status> type(Kind kind) {
         return switch (kind) {
             case CLUSTER -> Type.CLUSTER;
@@ -42,7 +42,7 @@ public final class Kinds {
         };
     }
 
-    /** All of a kind, ordered by id. */
+    /** Returns all resources of a kind, ordered by id. */
     public static List<? extends Resource<? extends Spec, ? extends Status>> all(
             Resources resources, Kind kind) {
         return resources.list(type(kind));

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One client's stream, on its own thread. */
+/** Sends resource changes to one watch client as server-sent events, on the request's thread. */
 final class Stream {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -47,7 +47,10 @@ final class Stream {
     private Roles roles;
     private long sights;
 
-    /** What nodes show that stands in no row: who is active, who votes, whose vote is missing. */
+    /**
+     * Quorum state that node views show but the store does not hold: leader, voters, unreachable
+     * voters.
+     */
     private record Roles(Optional<String> leader, List<String> voters, List<String> silent) {
         static Roles of(QuorumView group) {
             return new Roles(
@@ -109,7 +112,7 @@ final class Stream {
         sse.flush();
     }
 
-    /** Of what only grows, the newest. */
+    /** Returns the initial resources to send; only the newest for events and audit entries. */
     private static List<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
         List<? extends Resource<?, ?>> all = Kinds.all(resources, kind);
         boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
@@ -147,7 +150,7 @@ final class Stream {
         sse.flush();
     }
 
-    /** Once a second: figures; now and then a sign of life. */
+    /** Sends metrics once a second, and periodic keep-alives and bookmarks. */
     private void beat(long revision) throws IOException {
         if (clock.since(begun).toSeconds() <= seconds) {
             return;
@@ -190,7 +193,7 @@ final class Stream {
         sse.flush();
     }
 
-    /** How linked clusters are stands in no row either. */
+    /** Sends linked clusters again when their observed state, which is not stored, changes. */
     private void sightsChanged(long revision) throws IOException {
         long now = linkedClusters.changes();
         if (now == sights || !options.kinds().contains(Kind.CLUSTER)) {

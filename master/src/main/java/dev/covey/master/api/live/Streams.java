@@ -17,7 +17,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
-/** Opens event streams, a bounded number at a time. Safe from any thread. */
+/** Opens watch streams for API clients and limits how many are open at once. Thread-safe. */
 public final class Streams implements EventStreamSource {
 
     private static final int MOST = 1000;
@@ -29,7 +29,7 @@ public final class Streams implements EventStreamSource {
     private final Clock clock;
     private final Semaphore room = new Semaphore(MOST);
 
-    /** Streams of a store. */
+    /** Creates a factory of streams that watch the given store. */
     public Streams(Store store, Reader reader, Live live, Sights linkedClusters, Clock clock) {
         this.linkedClusters = linkedClusters;
         this.clock = clock;
@@ -39,7 +39,7 @@ public final class Streams implements EventStreamSource {
     }
 
     /**
-     * The answer that carries a stream; it ends when the client has gone or may no longer listen.
+     * Returns a streaming response that closes when the client disconnects or loses authorization.
      */
     @Override
     public Response open(EventStreamSource.Options options) {
@@ -68,7 +68,7 @@ public final class Streams implements EventStreamSource {
                 });
     }
 
-    /** Reads a list of kinds by their words in paths; {@code metrics} is left to the caller. */
+    /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
     public static Set<Kind> kinds(String words) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Arrays.stream(words.split(","))

@@ -1,7 +1,7 @@
 /**
- * Event streams: resources as they change, as server-sent events. A stream tells the latest state
- * of what changed, never less; a client that is too slow or comes back too late is told to start
- * again.
+ * Watch streams that send resource changes to API clients as server-sent events. A stream always
+ * sends a changed resource's latest state. A client that is too slow or resumes too late is told to
+ * resync.
  */
 @NullMarked
 package dev.covey.master.api.live;

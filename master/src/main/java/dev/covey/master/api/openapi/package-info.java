@@ -1,4 +1,4 @@
-/** The document of the API (OpenAPI 3.1), made of the endpoints themselves and of the schemas. */
+/** Generates the API's OpenAPI 3.1 document from the endpoints and schemas. */
 @NullMarked
 package dev.covey.master.api.openapi;
 

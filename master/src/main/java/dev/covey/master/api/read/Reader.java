@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Gives requests the views they ask for. Blocks for a bounded time; safe from any thread. */
+/**
+ * Gives API requests a view of the store with the consistency they ask for. Blocks for a bounded
+ * time. Thread-safe.
+ */
 public final class Reader {
 
     private static final String LEAST = "Covey-Least-Revision";
@@ -32,9 +35,9 @@ public final class Reader {
     private final AtomicLong failed;
 
     /**
-     * Reads a store.
+     * Creates a reader.
      *
-     * @param decoded shared by those who read the same store
+     * @param decoded the cache shared by all readers of this store
      */
     public Reader(Store store, Decoded decoded, Clock clock) {
         this.store = store;
@@ -44,12 +47,12 @@ public final class Reader {
         this.failed = new AtomicLong(clock.nanos() - AFTER_FAILURE.toNanos());
     }
 
-    /** What this master has applied, however old. */
+    /** Returns this master's local view, which may be stale. */
     public Resources local() {
         return new Resources(store.view(), decoded);
     }
 
-    /** Up to date, or absent where no majority answers in time. */
+    /** Returns an up-to-date view, or empty if no quorum confirms it in time. */
     public Optional<Resources> fresh() {
         if (clock.since(failed.get()).compareTo(AFTER_FAILURE) < 0) {
             return Optional.empty();
@@ -61,7 +64,7 @@ public final class Reader {
         return fresh;
     }
 
-    /** Reads what a majority confirms within a time, or else what this master has. */
+    /** Returns a view confirmed by a quorum within the timeout, or else the local view. */
     public Reading within(Duration wait) {
         return store.leadership()
                 .standing()
@@ -92,7 +95,7 @@ public final class Reader {
         }
     }
 
-    /** What a request is to be answered from. */
+    /** Returns the view to answer a request from, honoring its consistency headers. */
     public Reading reading(Request request) {
         OptionalLong least = request.number(LEAST);
         Optional<Resources> fresh = fresh();

@@ -5,13 +5,13 @@ import dev.covey.runtime.resource.Resources;
 import java.util.OptionalLong;
 
 /**
- * What is read.
+ * The view of the store that an API response is built from, and how stale it is.
  *
- * @param staleSeconds how old it may be; absent if it is up to date
+ * @param staleSeconds its maximum age; empty if it is up to date
  */
 public record Reading(Resources resources, OptionalLong staleSeconds) {
 
-    /** The revision that an answer says it was made of. */
+    /** Response header with the revision that was read. */
     public static final String REVISION = "Covey-Revision";
 
     private static final String STALE = "Covey-Stale-Seconds";
@@ -21,7 +21,7 @@ public record Reading(Resources resources, OptionalLong staleSeconds) {
         return staleSeconds.isEmpty();
     }
 
-    /** The answer, saying what it was made of. */
+    /** Returns the response with revision and staleness headers added. */
     public Response mark(Response response) {
         Response marked = response.with(REVISION, String.valueOf(resources.view().revision()));
         return staleSeconds.isPresent()

@@ -1,6 +1,6 @@
 /**
- * Reading: which view of the store an answer is made of. By default one that holds every write
- * answered before; where no majority answers, an older one, and the answer says how old.
+ * Read consistency for the API. By default a read includes every acknowledged write. Without quorum
+ * it uses an older view, and the response reports its age.
  */
 @NullMarked
 package dev.covey.master.api.read;

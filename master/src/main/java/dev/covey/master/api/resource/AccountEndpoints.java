@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Administrators, tokens, and the audit of what they did. */
+/** REST endpoints for administrators, API tokens and the audit log. */
 public final class AccountEndpoints {
 
     private static final String ADMINS = "/v1/admins";
@@ -42,7 +42,7 @@ public final class AccountEndpoints {
     private final Logins logins;
     private final Ids ids;
 
-    /** Accounts. */
+    /** Creates the endpoints. */
     public AccountEndpoints(Desk desk, Lists lists, Logins logins, Ids ids) {
         this.desk = desk;
         this.lists = lists;
@@ -50,7 +50,7 @@ public final class AccountEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         List<Endpoint> all = new ArrayList<>(admins());
         all.addAll(tokens());

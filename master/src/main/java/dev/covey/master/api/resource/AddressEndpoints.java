@@ -30,8 +30,8 @@ import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Where the cluster is reached whichever master is active; what is set shows in the cluster. What
- * could not work is refused before it is set, by the active master.
+ * REST endpoints for the cluster's stable addresses: virtual IP, DNS name, DNS zone and load
+ * balancer. The active master validates each setting before it is stored in the cluster resource.
  */
 public final class AddressEndpoints {
 
@@ -46,9 +46,9 @@ public final class AddressEndpoints {
     private final IntConsumer ports;
 
     /**
-     * Settings, and what tries them.
+     * Creates the endpoints.
      *
-     * @param ports refuses one on which this master could not answer DNS questions
+     * @param ports rejects a port on which this master cannot serve DNS
      */
     public AddressEndpoints(
             Desk desk, Seals seals, HostAddresses host, Publisher publisher, IntConsumer ports) {
@@ -59,7 +59,7 @@ public final class AddressEndpoints {
         this.ports = ports;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 sets(

@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Backups of this cluster. */
+/** REST endpoints for listing, scheduling and starting backups. */
 public final class BackupEndpoints {
 
     private static final String TAG = "backups";
@@ -35,7 +35,7 @@ public final class BackupEndpoints {
     private final Seals seals;
     private final Ids ids;
 
-    /** Backups, as far as they lie in the place that was chosen for them. */
+    /** Creates the endpoints. */
     public BackupEndpoints(Desk desk, SavedFiles files, Seals seals, Ids ids) {
         this.desk = desk;
         this.files = files;
@@ -43,7 +43,7 @@ public final class BackupEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Certificates: which there are, and new ones in their place. */
+/** REST endpoints for listing and rotating certificates and for configuring ACME. */
 public final class CertificateEndpoints {
 
     private static final String TAG = "certificates";
@@ -43,9 +43,9 @@ public final class CertificateEndpoints {
     private final Ids ids;
 
     /**
-     * Certificates of a cluster.
+     * Creates the endpoints.
      *
-     * @param authorities that it believes now
+     * @param authorities the currently trusted CAs
      * @param time cluster time
      */
     public CertificateEndpoints(
@@ -56,7 +56,7 @@ public final class CertificateEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

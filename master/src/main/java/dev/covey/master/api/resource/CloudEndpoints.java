@@ -27,7 +27,10 @@ import dev.covey.runtime.ids.Ids;
 import java.util.List;
 import java.util.Optional;
 
-/** Clouds in which elastic clusters can run. One that does not let Covey in is refused. */
+/**
+ * REST endpoints for the OpenStack clouds that elastic clusters run in. A cloud is added only if
+ * Covey can log in to it.
+ */
 public final class CloudEndpoints {
 
     private static final String TAG = "instances";
@@ -40,7 +43,7 @@ public final class CloudEndpoints {
     private final StackKeeper keeper;
     private final Ids ids;
 
-    /** Clouds, and what talks to them. */
+    /** Creates the endpoints. */
     public CloudEndpoints(Desk desk, Lists lists, Seals seals, StackKeeper keeper, Ids ids) {
         this.desk = desk;
         this.lists = lists;
@@ -49,7 +52,7 @@ public final class CloudEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(
@@ -103,7 +106,7 @@ public final class CloudEndpoints {
 
     private static String authorities(CreateCloudRequest body) {
         String pem = body.caCertificate().orElse("");
-        // Refuses what is no certificate, before anybody is dialled.
+        // Rejects invalid PEM before connecting to the cloud.
         return pem.isEmpty() ? "" : Pem.text(Pem.certificates(pem));
     }
 

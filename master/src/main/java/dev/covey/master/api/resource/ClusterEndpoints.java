@@ -19,25 +19,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Clusters, and the stream of everything in this one. */
+/** REST endpoints for listing clusters and for reading, updating and watching this one. */
 public final class ClusterEndpoints {
 
     private static final String TAG = "clusters";
     private static final String USUAL_KINDS = "clusters,nodes,inbounds,routes,operations,metrics";
 
-    /** What only administrators see. */
+    /** Kinds that only administrators may watch. */
     private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
 
     private final Desk desk;
     private final Lists lists;
 
-    /** Clusters. */
+    /** Creates the endpoints. */
     public ClusterEndpoints(Desk desk, Lists lists) {
         this.desk = desk;
         this.lists = lists;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(

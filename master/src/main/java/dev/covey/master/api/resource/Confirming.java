@@ -24,7 +24,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.List;
 
-/** Operations that begin only when a code is given. */
+/** REST endpoints for operations that wait for a confirmation code. */
 public final class Confirming {
 
     private static final String TAG = "operations";
@@ -33,13 +33,13 @@ public final class Confirming {
     private final Desk desk;
     private final Seals seals;
 
-    /** Codes are sealed in the store. */
+    /** Creates the endpoints. */
     public Confirming(Desk desk, Seals seals) {
         this.desk = desk;
         this.seals = seals;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(

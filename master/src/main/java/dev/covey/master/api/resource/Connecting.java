@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts the operations that do something to a server over SSH: {@code POST …/nodes} brings it into
- * this cluster, {@code POST /v1/clusters} with {@code server} makes a cluster of its own of it.
+ * Handles API requests that provision a server over SSH. {@code POST …/nodes} adds the server to
+ * this cluster; {@code POST /v1/clusters} with {@code server} creates a new cluster on it.
  */
 public final class Connecting {
 
@@ -52,7 +52,10 @@ public final class Connecting {
         return started(call, Provisioner.NODE_CONNECT, access, node);
     }
 
-    /** A cluster is born there; its name must be free, since it is shown here at the end. */
+    /**
+     * Bootstraps a cluster on the server. Its name must be unused, because it is linked here
+     * afterwards.
+     */
     Response found(Call call) {
         var body = call.body(ConnectClusterRequest.class);
         String name = body.name();
@@ -68,7 +71,7 @@ public final class Connecting {
         return started(call, Provisioner.CLUSTER_CONNECT, access, cluster);
     }
 
-    /** Nobody has said that this is the right machine: the caller is shown its key and decides. */
+    /** Returns a 409 response with the server's host key, for the caller to verify. */
     private Response unconfirmed(Provisioner.Access access) {
         String key = provisioner.hostKey(access.host(), access.port());
         Problem problem =

@@ -11,30 +11,27 @@ import dev.covey.runtime.quorum.Tolerance;
 import dev.covey.runtime.resource.Resources;
 
 /**
- * What the masters survive with one of them gone: no change lowers that without being told to.
+ * Checks that removing a voter keeps quorum and, unless forced, does not reduce fault tolerance.
  *
- * @param group as the leader sees it
+ * @param group the Raft group as the leader sees it
  */
 record Departure(QuorumView group, Resources resources) {
 
-    /** How many more masters may be lost before, and after. */
+    /** How many master failures the cluster tolerates before and after the removal. */
     record Price(int before, int after) {
         boolean isLower() {
             return after < before;
         }
     }
 
-    /** What it costs that a node leaves the group. */
+    /** Returns how removing the node changes fault tolerance. */
     Price of(Resource<NodeSpec, NodeStatus> node) {
         return new Price(
                 group.tolerance(this::zone).mayLose(),
                 without(node).tolerance(this::zone).mayLose());
     }
 
-    /**
-     * Refuses where those who remain could not go on, and, unless it is forced, where they would
-     * survive less.
-     */
+    /** Rejects a removal that would lose quorum or, unless forced, reduce fault tolerance. */
     void check(Resource<NodeSpec, NodeStatus> node, boolean forced) {
         if (group.member(node.id()).filter(Member::votes).isEmpty()) {
             return;
@@ -81,7 +78,7 @@ record Departure(QuorumView group, Resources resources) {
         }
     }
 
-    /** What a node that may vote is called. */
+    /** Returns "witness" or "master", for messages. */
     static String word(NodeSpec node) {
         return node.witness() ? "witness" : "master";
     }

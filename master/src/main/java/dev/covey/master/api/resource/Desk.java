@@ -27,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What all endpoints do: read, show, and have commands carried out. Safe from any thread. */
+/** Runs commands and reads for API endpoints and renders the results as responses. Thread-safe. */
 public final class Desk {
 
     private static final long LONGEST_SECONDS = 15;
@@ -36,50 +36,49 @@ public final class Desk {
     private final Live live;
     private final Commands commands;
 
-    /** Reads with this reader, writes through these commands. */
+    /** Creates an executor on top of a store reader and a command runner. */
     public Desk(Reader reader, Live live, Commands commands) {
         this.reader = reader;
         this.live = live;
         this.commands = commands;
     }
 
-    /** What a call is to be answered from. */
+    /** Returns the view to answer a call from. */
     Reading reading(Call call) {
         return reader.reading(call.request());
     }
 
-    /** The reader behind it. */
     Reader reader() {
         return reader;
     }
 
-    /** What is known beside the store. */
+    /** Returns the runtime state that is not in the store. */
     Live live() {
         return live;
     }
 
-    /** Shows one resource. */
+    /** Returns a response with one resource and its ETag. */
     Response show(Reading reading, Resource<?, ?> resource) {
         Record shape = new ViewContext(reading, live).of(resource);
         return reading.mark(Response.json(shape)).with("ETag", etag(resource.revision()));
     }
 
-    /** Asks what would be, of the newest confirmed state; waits for a bounded time. */
+    /** Evaluates a dry run against the latest confirmed state. Waits for a bounded time. */
     <T> T ask(Call call, Actor actor, Function<Moment, T> question) {
         return await(call, commands.ask(actor, question));
     }
 
-    /** Carries out a command of the caller; waits for its outcome for a bounded time. */
+    /** Runs a command as the caller. Waits for a bounded time. */
     Done done(Call call, Command command) {
         return done(call, call.caller().actor(), command);
     }
 
-    /** Carries out a command of someone; waits for its outcome for a bounded time. */
+    /** Runs a command as the given actor. Waits for a bounded time. */
     Done done(Call call, Actor actor, Command command) {
         return await(call, commands.run(actor, call.asked(), command));
     }
 
-    /** Waits for the end of something; after too long it is unknown. */
+    /** Waits for a stage to complete. A timeout is reported as an unknown outcome. */
     static <T extends @Nullable Object> T await(Call call, CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get(LONGEST_SECONDS, TimeUnit.SECONDS);
@@ -93,7 +92,7 @@ public final class Desk {
         }
     }
 
-    /** The refusal that a stage ended with. */
+    /** Returns the exception that a stage failed with. */
     private static RuntimeException unwrapped(ExecutionException e) {
         Throwable cause = e.getCause();
         while (cause != null && cause.getCause() != null && !(cause instanceof ProblemException)) {
@@ -102,32 +101,34 @@ public final class Desk {
         return cause instanceof RuntimeException known ? known : new IllegalStateException(e);
     }
 
-    /** Carries out a command and shows what it changed. */
+    /** Runs a command and responds with the updated resource. */
     Response change(Call call, Command command) {
         return shown(200, call, done(call, command));
     }
 
-    /** Carries out a command and shows what it changed, and a secret under a name. */
+    /** Runs a command and responds with the updated resource and the given secret field. */
     Response change(Call call, Command command, String secretName, String secret) {
         return shown(200, call, done(call, command).showing(secret), secretName);
     }
 
-    /** Carries out a command that makes something and shows it. */
+    /** Runs a command and responds 201 with the created resource. */
     Response make(Call call, Command command) {
         return shown(201, call, done(call, command));
     }
 
-    /** Carries out a command that makes something with a secret, shown this once under a name. */
+    /**
+     * Runs a command and responds 201 with the created resource and its secret, shown only once.
+     */
     Response make(Call call, Command command, String secretName) {
         return shown(201, call, done(call, command), secretName);
     }
 
-    /** Carries out a command that makes something and shows it, and a secret under a name. */
+    /** Runs a command and responds 201 with the created resource and the given secret field. */
     Response make(Call call, Command command, String secretName, String secret) {
         return shown(201, call, done(call, command).showing(secret), secretName);
     }
 
-    /** Carries out a command that starts something and shows it. */
+    /** Runs a command that starts asynchronous work and responds 202. */
     Response accept(Call call, Command command) {
         Done done = done(call, command);
         Response response = shown(202, call, done);
@@ -138,13 +139,13 @@ public final class Desk {
         return Endpoint.SELF + "/" + key.kind().plural() + "/" + key.id();
     }
 
-    /** Carries out a command that leaves nothing to show. */
+    /** Runs a command and responds without a body. */
     Response finish(Call call, Command command) {
         Done done = done(call, command);
         return written(Response.empty(), call, done);
     }
 
-    /** Shows what a command changed. */
+    /** Returns a response with the resource that a command changed. */
     Response shown(int status, Call call, Done done) {
         return shown(status, call, done, "");
     }
@@ -154,8 +155,8 @@ public final class Desk {
         Optional<? extends Resource<?, ?>> resource =
                 done.subject().flatMap(key -> Kinds.one(now, key));
         if (resource.isEmpty()) {
-            // It was made and deleted, or its history is gone: all that is known is that it is
-            // done.
+            // The resource was deleted since, or its history was compacted: report only the
+            // revision.
             return written(
                     Response.json(Json.object().put("revision", done.revision())), call, done);
         }
@@ -165,7 +166,7 @@ public final class Desk {
                 .with("ETag", etag(resource.get().revision()));
     }
 
-    /** Marks the answer to a write. */
+    /** Adds the revision and request id headers to a write's response. */
     static Response written(Response response, Call call, Done done) {
         return response.with(Reading.REVISION, String.valueOf(done.revision()))
                 .with(Call.REQUEST_ID, call.requestId());

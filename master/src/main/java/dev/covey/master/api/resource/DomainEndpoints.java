@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Domains: names under which elastic clusters are reached by TLS. */
+/** REST endpoints for domains, the names under which elastic clusters serve TLS. */
 public final class DomainEndpoints {
 
     private static final String TAG = "clusters";
@@ -46,7 +46,7 @@ public final class DomainEndpoints {
     private final Ids ids;
 
     /**
-     * Domains.
+     * Creates the endpoints.
      *
      * @param time cluster time
      */
@@ -57,7 +57,7 @@ public final class DomainEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(
@@ -136,7 +136,7 @@ public final class DomainEndpoints {
                                 .map(_ -> DomainJob.account(seals))));
     }
 
-    /** What would not work is refused before any load balancer has it. */
+    /** Validates a user-supplied certificate before any load balancer receives it. */
     private Optional<DomainSpec.Certificate> brought(
             AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();

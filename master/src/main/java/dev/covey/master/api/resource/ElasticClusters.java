@@ -37,17 +37,17 @@ import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code /v1/clusters} as far as clusters are elastic. */
+/** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
 public final class ElasticClusters {
 
     private static final String WORKERS = "workers";
     private static final String OPENSTACK = "openstack";
 
-    /** What is not of the cluster's form. */
+    /** Request fields that are handled separately from the cluster's settings. */
     private static final List<String> BESIDE =
             List.of("name", "environment", "userData", "labels", "provider");
 
-    /** What a cloud must have. */
+    /** Fields that name a resource that must exist in the cloud. */
     private static final List<String> CHOSEN =
             List.of("image", "flavor", "keypair", "backendNetwork");
 
@@ -60,7 +60,7 @@ public final class ElasticClusters {
     private final StackKeeper keeper;
     private final Ids ids;
 
-    /** Elastic clusters, and what talks to the clouds that they may run in. */
+    /** Creates the handler. */
     public ElasticClusters(Desk desk, Seals seals, StackKeeper keeper, Ids ids) {
         this.desk = desk;
         this.seals = seals;
@@ -88,7 +88,10 @@ public final class ElasticClusters {
         return new ElasticSecrets(body.environment(), body.userData());
     }
 
-    /** Where it is to run, if not on workers. Nobody need name the only cloud that there is. */
+    /**
+     * Returns the target cloud, or empty for workers. The name is optional if there is only one
+     * cloud.
+     */
     private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
         Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
         String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
@@ -110,7 +113,7 @@ public final class ElasticClusters {
         return Optional.of(name.map(n -> now.find(Type.CLOUD, n)).orElseGet(all::getFirst));
     }
 
-    /** Heat would only say so minutes later. */
+    /** Checks that the named cloud resources exist; Heat would take minutes to report it. */
     private void check(Resource<CloudSpec, NoStatus> cloud, ObjectNode form) {
         Menu menu = new Menu(keeper.offer(cloud));
         for (String field : CHOSEN) {
@@ -158,7 +161,7 @@ public final class ElasticClusters {
                 : desk.finish(call, new DeleteElastic(cluster.id(), call.ifMatch()));
     }
 
-    /** What the autoscaler would do with a load that the caller makes up. */
+    /** Simulates the autoscaler under a load that the caller supplies. */
     Response simulate(Call call, Resource<ClusterSpec, ClusterStatus> cluster) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, SimulatedLoadRequest.class);

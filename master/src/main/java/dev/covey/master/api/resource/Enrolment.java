@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What a machine is given that was let in: certificates, masters, and the keys of a master. */
+/**
+ * Issues a joining node's credentials: its certificates, the list of masters and, for a master, the
+ * master keys.
+ */
 public final class Enrolment {
 
     private final Supplier<MasterKeys> keys;
@@ -30,9 +33,9 @@ public final class Enrolment {
     private final Ids ids;
 
     /**
-     * Enrols with a master's keys.
+     * Creates an issuer that uses this master's keys.
      *
-     * @param masters the signed list of masters, as agents keep it
+     * @param masters returns the signed list of masters, as agents store it
      * @param time cluster time
      */
     public Enrolment(

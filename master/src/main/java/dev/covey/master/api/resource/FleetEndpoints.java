@@ -28,7 +28,7 @@ import java.util.Optional;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Clusters that live on other servers: shown here, passed on to, and let go of. */
+/** REST endpoints for creating, reading, updating and deleting linked and elastic clusters. */
 public final class FleetEndpoints {
 
     private static final String TAG = "clusters";
@@ -40,7 +40,7 @@ public final class FleetEndpoints {
     private final Connecting connecting;
     private final ElasticClusters elastic;
 
-    /** Clusters beside this one. */
+    /** Creates the endpoints. */
     public FleetEndpoints(
             Desk desk, Linking linking, Connecting connecting, ElasticClusters elastic) {
         this.desk = desk;
@@ -49,7 +49,7 @@ public final class FleetEndpoints {
         this.elastic = elastic;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(
@@ -184,7 +184,7 @@ public final class FleetEndpoints {
         return plan;
     }
 
-    /** What is below the alias of this cluster has no id. */
+    /** Returns the cluster id from the path. Paths under the {@code self} alias have none. */
     private static String id(Call call) {
         if (call.variable("name").equals("self")) {
             throw Refusals.noSuchPath();

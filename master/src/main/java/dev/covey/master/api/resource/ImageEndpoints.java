@@ -33,13 +33,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Images. Their content comes in parts, each of them small enough for any proxy on the way, and
- * goes on where it ended.
- */
+/** REST endpoints for images. Uploads are resumable and use chunks small enough for any proxy. */
 public final class ImageEndpoints {
 
-    /** The most that nodes are given at once, in bytes. */
+    /** Maximum size of a chunk served to nodes, in bytes. */
     public static final int LARGEST_PART = 4 << 20;
 
     private static final String TAG = "instances";
@@ -54,10 +51,10 @@ public final class ImageEndpoints {
     private final Ids ids;
 
     /**
-     * Images.
+     * Creates the endpoints.
      *
-     * @param blobs their contents on this master
-     * @param passwords keeps those of registries
+     * @param blobs image contents on this master
+     * @param passwords holds registry passwords
      */
     public ImageEndpoints(Desk desk, Lists lists, Blobs blobs, Provisioner passwords, Ids ids) {
         this.desk = desk;
@@ -67,7 +64,7 @@ public final class ImageEndpoints {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(
@@ -192,7 +189,7 @@ public final class ImageEndpoints {
         }
     }
 
-    /** Only nodes: an image may hold what is nobody else's business. */
+    /** Serves image content to nodes only, because images may contain secrets. */
     private Response give(Call call) {
         boolean member =
                 Forwarded.node(call.request(), desk.reader().local()).isPresent()

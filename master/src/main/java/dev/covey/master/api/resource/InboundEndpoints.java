@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Inbounds: entry points into the VPN. */
+/** REST endpoints for inbounds, the entry points into the VPN. */
 public final class InboundEndpoints {
 
     private static final String TAG = "inbounds";
@@ -40,7 +40,7 @@ public final class InboundEndpoints {
     private final Ids ids;
     private final SiteProbe probe;
 
-    /** Inbounds whose masquerade sites are looked at with this probe when they are set. */
+    /** Creates the endpoints. The probe checks masquerade sites when they are set. */
     public InboundEndpoints(Desk desk, Lists lists, Seals seals, Ids ids, SiteProbe probe) {
         this.desk = desk;
         this.lists = lists;
@@ -49,7 +49,7 @@ public final class InboundEndpoints {
         this.probe = probe;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(
@@ -122,7 +122,7 @@ public final class InboundEndpoints {
                                 .inbound(reading.resources().find(Type.INBOUND, inbound))));
     }
 
-    /** An inbound can only wear the face of a site that it reaches and that speaks TLS 1.3. */
+    /** Checks that the masquerade site is reachable and supports TLS 1.3. */
     private void checkSite(Call call, Optional<String> masquerade) {
         if (masquerade.isEmpty() || call.request().target().flag("force")) {
             return;

@@ -43,8 +43,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What people do with an instance that runs: read its log, run commands in it, start it again, make
- * an image of it. The active master passes on what its worker says.
+ * REST endpoints for running instances: logs, exec, restart and snapshot. The active master relays
+ * the worker's output.
  */
 public final class InstanceConsole {
 
@@ -60,17 +60,17 @@ public final class InstanceConsole {
     private final Ids ids;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
-    /** A command that somebody has begun, who alone may type into it. */
+    /** A running exec session. Only the actor who started it may send input. */
     private record Running(String actor, Errands.Begun begun) {}
 
-    /** Asks workers by errands. */
+    /** Creates the endpoints. */
     public InstanceConsole(Desk desk, Errands errands, Ids ids) {
         this.desk = desk;
         this.errands = errands;
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 new Endpoint(
@@ -270,7 +270,7 @@ public final class InstanceConsole {
         }
     }
 
-    /** What is typed when a command has just ended goes nowhere. */
+    /** Sends input to a command; drops it if the command has exited. */
     private static void tell(Errands.Begun begun, Told.Builder what) {
         try {
             var _ = begun.exchange().send(what.build());

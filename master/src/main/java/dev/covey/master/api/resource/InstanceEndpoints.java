@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Instances that stand alone. */
+/** REST endpoints for listing instances and managing standalone ones. */
 public final class InstanceEndpoints {
 
     private static final String TAG = "instances";
@@ -42,14 +42,14 @@ public final class InstanceEndpoints {
     private final Lists lists;
     private final Seals seals;
 
-    /** Instances. */
+    /** Creates the endpoints. */
     public InstanceEndpoints(Desk desk, Lists lists, Seals seals) {
         this.desk = desk;
         this.lists = lists;
         this.seals = seals;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

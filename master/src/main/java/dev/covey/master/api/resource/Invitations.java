@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Writes join strings, and the command that uses one on a bare machine. Safe from any thread. */
+/**
+ * Formats join strings and the shell command that installs Covey on a new machine and joins it.
+ * Thread-safe.
+ */
 public final class Invitations {
 
     private final Supplier<Authorities> authorities;
@@ -24,10 +27,9 @@ public final class Invitations {
     private final String self;
 
     /**
-     * Invitations of one master.
+     * Creates a formatter.
      *
-     * @param serverPin SHA-256 of the public key that this master's HTTPS port shows to everyone,
-     *     in base64
+     * @param serverPin base64 SHA-256 of the public key of this master's HTTPS port
      * @param self this master's node id
      */
     public Invitations(Supplier<Authorities> authorities, Supplier<String> serverPin, String self) {
@@ -36,7 +38,7 @@ public final class Invitations {
         this.self = self;
     }
 
-    /** The line of text for a permission to join whose secret was just made. */
+    /** Returns the text of a newly created join string. */
     public String text(Resources resources, String id, JoinStringSpec string, String secret) {
         return new JoinString(
                         masters(resources),
@@ -49,16 +51,15 @@ public final class Invitations {
     }
 
     /**
-     * A command for a bare machine, by curl or wget, whichever it has. The script is fetched from a
-     * server that shows exactly this master's key, so it does not matter who signed its
-     * certificate; what cannot be fetched is not run. The join string goes through the shell's
-     * built-in echo, so that no process has it as an argument.
+     * Returns the install command, which uses curl or wget. It pins this master's public key, so
+     * the certificate's issuer does not matter, and runs nothing if the download fails. The join
+     * string goes through the shell's built-in echo, so it is in no process's arguments.
      */
     public String command(Resources resources, String text) {
         return line(resources, text) + " --service";
     }
 
-    /** The same that stays in the foreground, and takes more options. */
+    /** Returns the install command that runs in the foreground. Options can be appended. */
     public String line(Resources resources, String text) {
         String url = "https://%s/install.sh".formatted(here(resources));
         String pin = "--pinnedpubkey 'sha256//%s'".formatted(serverPin.get());
@@ -66,15 +67,15 @@ public final class Invitations {
                 .formatted(pin, url, text);
     }
 
-    /** Where this master's HTTPS port is reached from outside. */
+    /** Returns this master's public HTTPS address. */
     public Endpoint here(Resources resources) {
         NodeSpec node = resources.need(Type.NODE, self).spec();
         return new Endpoint(node.publicAddress(), node.ports().https());
     }
 
     /**
-     * This master first, then the others, each under its public address and its best link; then
-     * what leads to the masters whichever they will be.
+     * Returns each master's public address and best link, this master first, then the stable
+     * addresses.
      */
     private List<Endpoint> masters(Resources resources) {
         Stream<Endpoint> now =

@@ -33,7 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code POST /v1/join}: lets a machine in that has a join string, or says what keeps it out. */
+/**
+ * Serves {@code POST /v1/join} and its preflight checks, which admit a machine that has a join
+ * string.
+ */
 public final class JoinEndpoint {
 
     private static final String TAG = "join";
@@ -45,7 +48,7 @@ public final class JoinEndpoint {
     private final InstantSource time;
     private final Ids ids;
 
-    /** Lets machines in by cluster time. */
+    /** Creates the endpoints. */
     public JoinEndpoint(
             Desk desk, Enrolment enrolment, DialBack dialBack, InstantSource time, Ids ids) {
         this.desk = desk;
@@ -55,7 +58,7 @@ public final class JoinEndpoint {
         this.ids = ids;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(
@@ -134,7 +137,7 @@ public final class JoinEndpoint {
         throw new ProblemException(problem);
     }
 
-    /** Only who could join is dialled, and only where others will dial it as a member. */
+    /** Dials only machines with a valid join string, and only on the ports they will serve. */
     private Response dial(Call call) {
         JoinWish wish = wish(call);
         var proof =
@@ -168,7 +171,10 @@ public final class JoinEndpoint {
         return Response.json(new JoinDialledView(results));
     }
 
-    /** Every fault, and, for who may know, where the masters are, so that all can be dialled. */
+    /**
+     * Returns every obstacle to the join and, for authorized callers, the masters' addresses to
+     * probe.
+     */
     private JoinCheckView rehearsal(JoinWish wish, Moment moment) {
         List<Problem> faults = wish.join().faults(moment);
         boolean stranger = faults.stream().anyMatch(JoinEndpoint::ofStranger);
@@ -186,7 +192,7 @@ public final class JoinEndpoint {
                 !stranger && awaits(wish, moment));
     }
 
-    /** Masters by everybody, witnesses by who is to vote. */
+    /** Every node dials the masters; future voters also dial witnesses. */
     private static boolean isDialled(NodeSpec node, JoinWish wish) {
         boolean votes = wish.join().joiner().roles().stream().anyMatch(Role::mayVote);
         return node.master() || (votes && node.witness());

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Join strings: permissions to join. */
+/** REST endpoints for join strings and for approving machines that wait to join. */
 public final class JoinStringEndpoints {
 
     private static final String TAG = "join-strings";
@@ -35,14 +35,14 @@ public final class JoinStringEndpoints {
     private final Lists lists;
     private final Invitations invitations;
 
-    /** Join strings. */
+    /** Creates the endpoints. */
     public JoinStringEndpoints(Desk desk, Lists lists, Invitations invitations) {
         this.desk = desk;
         this.lists = lists;
         this.invitations = invitations;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

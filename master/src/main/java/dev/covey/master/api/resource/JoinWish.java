@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a machine that wants in says of itself.
+ * The parsed request of a machine that wants to join.
  *
- * @param version of Covey; empty if it does not say
+ * @param version its Covey version; empty if not sent
  * @param clockMillis its wall clock, since 1970
- * @param proof by which it will be known when it is dialled, if it asks for that
+ * @param proof identifies it in a dial-back check, if it asks for one
  */
 record JoinWish(
         SigningRequest signing,
@@ -61,7 +61,7 @@ record JoinWish(
                 proof);
     }
 
-    /** The same machine, if it must wait for an administrator. */
+    /** Returns the command that queues this join for approval. */
     AskToJoin asking() {
         return new AskToJoin(join.secretId(), join.attempt(), join.joiner());
     }
@@ -82,7 +82,7 @@ record JoinWish(
         if (!joiner.name().isEmpty()) {
             Check.name("name", joiner.name());
         }
-        // What makes no sense as a node is refused before anything is looked up.
+        // Validates the node spec before any lookup.
         var _ = joiner.spec();
         return joiner;
     }

@@ -21,21 +21,21 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * {@code POST /v1/leave}: a node takes itself out. It is known by its client certificate alone, so
- * it asks the active master itself: what another master forwards shows that master's certificate.
+ * Serves {@code POST /v1/leave}, with which a node removes itself. The node must call the active
+ * master directly, because it authenticates by client certificate, which forwarding would replace.
  */
 public final class LeaveEndpoint {
 
     private final Desk desk;
     private final Transfer transfer;
 
-    /** Removes nodes, but not the one that would have to carry out its own removal. */
+    /** Creates the endpoints. */
     public LeaveEndpoint(Desk desk, Transfer transfer) {
         this.desk = desk;
         this.transfer = transfer;
     }
 
-    /** The endpoint. */
+    /** Returns the endpoint. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(

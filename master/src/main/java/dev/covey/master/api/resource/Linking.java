@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code POST /v1/clusters} with {@code link}: asks the cluster first, and keeps what answers. */
+/**
+ * Links an existing cluster ({@code POST /v1/clusters} with {@code link}) after checking that it
+ * responds.
+ */
 public final class Linking {
 
     private static final int MOST_ADDRESSES = 8;
@@ -31,7 +34,7 @@ public final class Linking {
     private final Seals seals;
     private final Ids ids;
 
-    /** Links what this client reaches. */
+    /** Creates the handler. */
     public Linking(Desk desk, RemoteClient client, Sights sights, Seals seals, Ids ids) {
         this.desk = desk;
         this.client = client;

@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Lists of a kind, and the streams that tell their changes. Safe from any thread. */
+/** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
 public final class Lists {
 
     private final Desk desk;
     private final EventStreamSource streams;
     private final Authenticator authenticator;
 
-    /** Lists from this desk, streams from these. */
+    /** Creates the handler. */
     public Lists(Desk desk, EventStreamSource streams, Authenticator authenticator) {
         this.desk = desk;
         this.streams = streams;
@@ -55,7 +55,7 @@ public final class Lists {
                                 items, page.next(), reading.resources().view().revision())));
     }
 
-    /** People look for their own cluster first. */
+    /** Sorts this cluster before the others. */
     private static List<String> ordered(Kind kind, List<String> ids, Resources resources) {
         return kind != Kind.CLUSTER
                 ? ids
@@ -71,7 +71,7 @@ public final class Lists {
     /** A stream of several kinds, with events named after them. */
     Response watch(Call call, Set<Kind> kinds, boolean metrics, boolean prefixed) {
         if (call.request().method() == Method.HEAD) {
-            return Response.of(200, Sse.TYPE, new byte[0]); // nobody would end the stream
+            return Response.of(200, Sse.TYPE, new byte[0]); // the stream would never close
         }
         return streams.open(
                 new EventStreamSource.Options(
@@ -90,7 +90,10 @@ public final class Lists {
         return OptionalLong.of(Long.parseLong(last));
     }
 
-    /** Sessions and tokens end while streams are open; who was forwarded is watched elsewhere. */
+    /**
+     * Rechecks credentials, which may expire while a stream is open. Forwarded callers are not
+     * rechecked here.
+     */
     private boolean stillKnown(Call call) {
         return call.caller().forwarded()
                 || authenticator.caller(call.request(), desk.reader().local()).isPresent();

@@ -13,7 +13,10 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.List;
 
-/** Load balancers: made and deleted with their elastic clusters, so they are only looked at. */
+/**
+ * Read-only REST endpoints for load balancers, which are created and deleted with their elastic
+ * clusters.
+ */
 public final class LoadBalancerEndpoints {
 
     private static final String TAG = "instances";
@@ -22,13 +25,13 @@ public final class LoadBalancerEndpoints {
     private final Desk desk;
     private final Lists lists;
 
-    /** Load balancers. */
+    /** Creates the endpoints. */
     public LoadBalancerEndpoints(Desk desk, Lists lists) {
         this.desk = desk;
         this.lists = lists;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

@@ -19,7 +19,9 @@ import dev.covey.runtime.net.ClientNetwork;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Checks passwords, at a pace at which guessing is hopeless. Safe from any thread; blocks. */
+/**
+ * Verifies and hashes administrators' passwords, throttled against guessing. Thread-safe; blocks.
+ */
 public final class Logins {
 
     private static final int LONGEST_NAME = 63;
@@ -32,9 +34,9 @@ public final class Logins {
     private final Consumer<String> loggedIn;
 
     /**
-     * Checks against a store.
+     * Creates the service.
      *
-     * @param loggedIn is told the name of each administrator who has logged in
+     * @param loggedIn called with the name of each administrator who logs in
      */
     public Logins(
             Reader reader,
@@ -52,7 +54,8 @@ public final class Logins {
     }
 
     /**
-     * The administrator with this name and password; a wrong name takes as long as a wrong word.
+     * Returns the administrator with these credentials. A wrong name takes as long as a wrong
+     * password.
      */
     Resource<AdminSpec, NoStatus> check(Request request, String name, String password) {
         String key = name.substring(0, Math.min(name.length(), LONGEST_NAME));
@@ -92,7 +95,7 @@ public final class Logins {
         return admin.orElseThrow();
     }
 
-    /** What is stored for a password that someone has chosen. */
+    /** Validates a new password and returns its hash. */
     String hash(String password) {
         PasswordRule.check(password);
         return pool.run(() -> passwords.hash(password));

@@ -25,7 +25,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** How the cluster sends mail; what is set shows in the cluster, without the password. */
+/**
+ * REST endpoints for configuring and testing email. The cluster resource shows the settings, except
+ * the password.
+ */
 public final class MailEndpoints {
 
     private static final String TAG = "clusters";
@@ -36,7 +39,7 @@ public final class MailEndpoints {
     private final Post post;
     private final InstantSource time;
 
-    /** Settings, and a post that tries them. */
+    /** Creates the endpoints. */
     public MailEndpoints(Desk desk, Seals seals, Post post, InstantSource time) {
         this.desk = desk;
         this.seals = seals;
@@ -44,7 +47,7 @@ public final class MailEndpoints {
         this.time = time;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(

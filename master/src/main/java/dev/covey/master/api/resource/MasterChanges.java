@@ -19,7 +19,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.quorum.Quorum;
 import java.util.List;
 
-/** Makes masters of nodes, and nodes of masters. */
+/** REST endpoints that promote workers to masters and demote masters to workers. */
 public final class MasterChanges {
 
     private static final String TAG = "masters";
@@ -28,13 +28,13 @@ public final class MasterChanges {
     private final Desk desk;
     private final Quorum quorum;
 
-    /** Changes roles; looks at this quorum for what the cluster survives. */
+    /** Creates the endpoints. */
     public MasterChanges(Desk desk, Quorum quorum) {
         this.desk = desk;
         this.quorum = quorum;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(

@@ -26,14 +26,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Masters: who manages the cluster, and how many of them it may lose. */
+/** REST endpoint that reports the masters, their quorum and their fault tolerance. */
 public final class MasterEndpoints {
 
     private final Desk desk;
     private final InstantSource time;
 
     /**
-     * Masters.
+     * Creates the endpoint.
      *
      * @param time cluster time
      */
@@ -42,7 +42,7 @@ public final class MasterEndpoints {
         this.time = time;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(
@@ -135,7 +135,7 @@ public final class MasterEndpoints {
                 desk.live().telemetry().latest(id).flatMap(NodeFigures::clockAheadMillis));
     }
 
-    /** It may lead for a moment, but is never active. */
+    /** A witness may lead briefly, but is never shown as active. */
     private static MemberState witnessState(Member member, QuorumState quorum) {
         MemberState state = state(member, quorum);
         return state == MemberState.ACTIVE || state == MemberState.STANDBY

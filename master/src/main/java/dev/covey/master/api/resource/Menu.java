@@ -4,16 +4,19 @@ import dev.covey.master.openstack.Offer;
 import dev.covey.model.Check;
 import java.util.List;
 
-/** Refuses what a cloud does not have, and says what it has instead. */
+/**
+ * Checks that an image, flavor, keypair or network exists in a cloud, and suggests alternatives if
+ * not.
+ */
 record Menu(Offer offer) {
 
     private static final int MOST_NAMED = 10;
 
     /**
-     * Refuses a name or id that is not there.
+     * Rejects an unknown name or id.
      *
-     * @param field of the API: image, flavor, keypair, or one for a network
-     * @param wanted empty for nothing, which is always there
+     * @param field the API field: image, flavor, keypair, or a network field
+     * @param wanted the name or id; empty is always accepted
      */
     void check(String field, String wanted) {
         List<Offer.Item> items =

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Nodes: the machines of the cluster. */
+/** REST endpoints for nodes, the machines of the cluster. */
 public final class NodeEndpoints {
 
     private static final String TAG = "nodes";
@@ -40,7 +40,7 @@ public final class NodeEndpoints {
     private final Connecting connecting;
     private final Transfer transfer;
 
-    /** Nodes, which come in over SSH and one of which is the active master. */
+    /** Creates the endpoints. */
     public NodeEndpoints(Desk desk, Lists lists, Connecting connecting, Transfer transfer) {
         this.desk = desk;
         this.lists = lists;
@@ -48,7 +48,7 @@ public final class NodeEndpoints {
         this.transfer = transfer;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(
@@ -147,7 +147,7 @@ public final class NodeEndpoints {
         return desk.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
     }
 
-    /** A role is no mere attribute; {@link MasterChanges} has the ways from one to another. */
+    /** Rejects role changes, which go through {@link MasterChanges}. */
     private void keepsRole(Call call, String words) {
         Resource<NodeSpec, NodeStatus> node =
                 desk.reader().local().find(Type.NODE, call.variable("node"));

@@ -21,7 +21,7 @@ import dev.covey.model.Type;
 import java.util.List;
 import java.util.Optional;
 
-/** Operations, events: what is being done and what happened. */
+/** REST endpoints for long-running operations and for events. */
 public final class OperationEndpoints {
 
     private static final String TAG = "operations";
@@ -32,14 +32,14 @@ public final class OperationEndpoints {
     private final Lists lists;
     private final Provisioner provisioner;
 
-    /** Operations, some of which bring servers in. */
+    /** Creates the endpoints. */
     public OperationEndpoints(Desk desk, Lists lists, Provisioner provisioner) {
         this.desk = desk;
         this.lists = lists;
         this.provisioner = provisioner;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

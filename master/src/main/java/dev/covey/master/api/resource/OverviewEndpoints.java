@@ -24,17 +24,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The whole at a glance: the map, and the figures of all nodes. */
+/** REST endpoints for the cluster's topology and the metrics of all nodes. */
 public final class OverviewEndpoints {
 
     private final Desk desk;
 
-    /** Overviews. */
+    /** Creates the endpoints. */
     public OverviewEndpoints(Desk desk) {
         this.desk = desk;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(

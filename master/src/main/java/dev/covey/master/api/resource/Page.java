@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One page of a list: ids in order, and where the next page begins. Named kinds are ordered by
- * name, what only grows is shown newest first.
+ * One page of an API list: resource ids and a continuation token. Named kinds are ordered by name,
+ * others newest first.
  *
  * @param next absent on the last page
  */

@@ -34,26 +34,26 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Flavors, keypairs and networks: what instances are made of. Each is made, looked at, and deleted
- * once no instance has it.
+ * REST endpoints for the flavors, keypairs and networks that instances depend on. Each can be
+ * deleted once no instance uses it.
  */
 public final class PartEndpoints {
 
     private static final String TAG = "instances";
 
-    /** Nobody needs to know of more room than this, and it is counted one by one. */
+    /** Caps the reported capacity, which is computed one instance at a time. */
     private static final int MOST_ROOM = 1000;
 
     private final Desk desk;
     private final Lists lists;
 
-    /** What instances are made of. */
+    /** Creates the endpoints. */
     public PartEndpoints(Desk desk, Lists lists) {
         this.desk = desk;
         this.lists = lists;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return Stream.of(
                         of(

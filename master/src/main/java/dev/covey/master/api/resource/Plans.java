@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Says what a deletion would take with it, without doing it. For one thread. */
+/**
+ * Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not
+ * thread-safe.
+ */
 final class Plans {
 
     private final Resources resources;
@@ -50,7 +53,7 @@ final class Plans {
         return plan;
     }
 
-    /** What it means that a master becomes a worker. */
+    /** Returns the effects of demoting a master to worker. */
     ObjectNode master(Resource<NodeSpec, NodeStatus> node) {
         effects.add(
                 "Node '%s' continues as a worker; its copy of the database and its master keys"
@@ -71,7 +74,7 @@ final class Plans {
                 .formatted(Departure.word(node.spec()), price.after(), price.before());
     }
 
-    /** What stands in the way though nothing else had to be considered. */
+    /** Adds the reason why the removal would be rejected, if there is one. */
     private void refusal(Resource<NodeSpec, NodeStatus> node) {
         try {
             DeleteNode.check(resources, node, "");

@@ -3,19 +3,19 @@ package dev.covey.master.api.resource;
 import java.util.Optional;
 
 /**
- * Does things to servers over SSH. What it is given to log in with stays in the memory of the
- * active master and is forgotten when it is no longer needed. Safe from any thread.
+ * The API's interface to SSH provisioning. Credentials stay in the active master's memory and are
+ * discarded when no longer needed. Thread-safe.
  */
 public interface Provisioner {
 
     /** The type of operations that bring a server into this cluster. */
     String NODE_CONNECT = "node-connect";
 
-    /** The type of operations that found a cluster on a server. */
+    /** The type of operations that bootstrap a cluster on a server. */
     String CLUSTER_CONNECT = "cluster-connect";
 
     /**
-     * Where to log in, and how.
+     * A server's SSH address and credentials.
      *
      * @param password absent if a key is given
      * @param privateKey in OpenSSH or PEM form; absent if a password is given
@@ -29,7 +29,7 @@ public interface Provisioner {
             Optional<String> privateKey,
             Optional<String> hostKey) {
 
-        /** Never what opens the server. */
+        /** Omits the credentials. */
         @Override
         public String toString() {
             return "Access[" + user + "@" + host + ":" + port + "]";
@@ -37,15 +37,15 @@ public interface Provisioner {
     }
 
     /**
-     * The key that a server shows, {@code SHA256:…}. Blocks for a bounded time.
+     * Returns a server's host key as {@code SHA256:…}. Blocks for a bounded time.
      *
-     * @throws dev.covey.model.ProblemException if it cannot be reached
+     * @throws dev.covey.model.ProblemException if it is unreachable
      */
     String hostKey(String host, int port);
 
-    /** Keeps what an operation needs to log in; from then on its next attempt may use it. */
+    /** Holds SSH credentials for an operation's next attempt. */
     void remember(String operation, Access access);
 
-    /** Keeps a password in the same way, of something that is no server, such as a registry. */
+    /** Holds another password for an operation, such as a registry's. */
     void remember(String operation, String password);
 }

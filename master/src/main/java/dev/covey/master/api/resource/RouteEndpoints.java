@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Routes: pools of inbounds. */
+/** REST endpoints for routes, the named pools of inbounds. */
 public final class RouteEndpoints {
 
     private static final String TAG = "routes";
@@ -31,13 +31,13 @@ public final class RouteEndpoints {
     private final Desk desk;
     private final Lists lists;
 
-    /** Routes. */
+    /** Creates the endpoints. */
     public RouteEndpoints(Desk desk, Lists lists) {
         this.desk = desk;
         this.lists = lists;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

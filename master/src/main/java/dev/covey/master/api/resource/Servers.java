@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads what is said of servers and of roles. */
+/** Parses SSH credentials, links and node roles from API requests. */
 final class Servers {
 
     private static final int SSH = 22;
@@ -91,7 +91,7 @@ final class Servers {
         return roles;
     }
 
-    /** The words that {@link #roles} reads as these. */
+    /** Formats roles; the inverse of {@link #roles}. */
     static String words(Set<Role> roles) {
         return roles.stream()
                 .sorted()

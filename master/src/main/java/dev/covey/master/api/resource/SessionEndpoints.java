@@ -22,7 +22,7 @@ import dev.covey.pki.token.Tokens;
 import java.util.List;
 import java.util.Optional;
 
-/** Logging in and out, and one's own password. */
+/** REST endpoints for logging in, logging out and changing the caller's password. */
 public final class SessionEndpoints {
 
     private static final String TAG = "session";
@@ -32,14 +32,14 @@ public final class SessionEndpoints {
     private final Logins logins;
     private final Tokens tokens;
 
-    /** Sessions. */
+    /** Creates the endpoints. */
     public SessionEndpoints(Desk desk, Logins logins, Tokens tokens) {
         this.desk = desk;
         this.logins = logins;
         this.tokens = tokens;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(
@@ -137,7 +137,7 @@ public final class SessionEndpoints {
         return Desk.written(Response.json(shape(now, cookie)), call, done);
     }
 
-    /** Whose cookie the request carries; a request that was forwarded carries it too. */
+    /** Returns the owner of the session cookie, which forwarded requests carry too. */
     private Optional<Resource<AdminSpec, NoStatus>> admin(Call call) {
         var resources = desk.reader().local();
         return Cookies.value(call.request())

@@ -2,11 +2,11 @@ package dev.covey.master.api.resource;
 
 import dev.covey.model.Endpoint;
 
-/** Looks whether a site can be a masquerade. Blocks for a bounded time; safe from any thread. */
+/** Checks whether an inbound can masquerade as a site. Blocks for a bounded time. Thread-safe. */
 @FunctionalInterface
 public interface SiteProbe {
 
-    /** What was found. */
+    /** The result of a probe. */
     enum Finding {
         /** It answers and speaks TLS 1.3. */
         GOOD,
@@ -16,6 +16,6 @@ public interface SiteProbe {
         UNREACHABLE
     }
 
-    /** Looks at a site. */
+    /** Probes a site. */
     Finding look(Endpoint site);
 }

@@ -13,15 +13,15 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Passes on what a worker says about an errand, as events: {@code output} and {@code errors} with
- * bytes in base64, at last {@code end} with an exit code or {@code failure} with a reason. For one
- * thread.
+ * Relays a worker's log or exec output to an API client as server-sent events. Sends {@code output}
+ * and {@code errors} in base64, then {@code end} with an exit code or {@code failure} with a
+ * reason. Not thread-safe.
  */
 record Speech(Errands.Begun begun, Sse sse) {
 
     private static final Duration LIFE = Duration.ofSeconds(5);
 
-    /** Says first how what is typed finds it. */
+    /** Sends the command id, which the client needs to send input. */
     Speech begin(String id) throws IOException {
         sse.send("begun", Json.object().put("id", id));
         sse.flush();
@@ -34,7 +34,7 @@ record Speech(Errands.Begun begun, Sse sse) {
         return this;
     }
 
-    /** Until it has said all, or nobody listens. */
+    /** Relays until the output is complete or the client disconnects. */
     void pass() throws IOException {
         try (begun) {
             Optional<Said> said = Optional.of(begun.first());
@@ -53,7 +53,7 @@ record Speech(Errands.Begun begun, Sse sse) {
         }
     }
 
-    /** False if it was the last. */
+    /** Relays one message; returns false if it was the last. */
     private boolean say(Said said) throws IOException {
         switch (said.getWhatCase()) {
             case OUTPUT -> sse.send("output", data(Bytes.of(said.getOutput())));

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code GET /v1/status}: cluster, quorum and nodes as this master sees them at one moment. It is
- * never forwarded, so it answers in time without quorum. Safe from any thread.
+ * never forwarded, so it answers in time without quorum. Thread-safe.
  */
 public final class StatusEndpoint {
 
@@ -50,7 +50,7 @@ public final class StatusEndpoint {
         this.clock = clock;
     }
 
-    /** The endpoint. */
+    /** Returns the endpoint. */
     public List<Endpoint> endpoints() {
         String summary =
                 "Returns the cluster, quorum and nodes as this master sees them. ?probe=true tests"

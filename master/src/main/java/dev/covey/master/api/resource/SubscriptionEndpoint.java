@@ -12,17 +12,17 @@ import dev.covey.master.subscription.Subscriptions;
 import java.util.List;
 import java.util.function.Function;
 
-/** {@code GET /sub/{token}}: who has the token needs nothing else. */
+/** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
 
     private final Subscriptions subscriptions;
 
-    /** Serves these. */
+    /** Creates the endpoints. */
     public SubscriptionEndpoint(Subscriptions subscriptions) {
         this.subscriptions = subscriptions;
     }
 
-    /** The endpoint. */
+    /** Returns the endpoint. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

@@ -16,12 +16,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Shakes hands with a site as a client that speaks nothing but TLS 1.3 (RFC 8446). */
+/** Probes a masquerade site with a handshake that allows only TLS 1.3 (RFC 8446). */
 public final class TlsProbe implements SiteProbe {
 
     private static final Duration LONGEST = Duration.ofSeconds(5);
 
-    /** Who the site is does not matter here: nothing is sent to it. */
+    /** Trusts any certificate, because no data is sent. */
     private static final TrustManager ANYONE =
             new X509TrustManager() {
                 @Override
@@ -65,7 +65,7 @@ public final class TlsProbe implements SiteProbe {
         } catch (SSLHandshakeException e) {
             return false;
         } catch (javax.net.ssl.SSLException e) {
-            return false; // it speaks, but no TLS at all
+            return false; // reachable, but not TLS
         }
     }
 

@@ -21,7 +21,7 @@ import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Hands the lead to another master, and keeps the one that has it from being removed. */
+/** Handles requests to transfer leadership, and checks that a master can be removed safely. */
 public final class Transfer {
 
     private static final Problem DEPOSED =
@@ -35,7 +35,7 @@ public final class Transfer {
     private final Seals seals;
     private final Ids ids;
 
-    /** Asks this quorum; codes of swaps are sealed. */
+    /** Creates the handler. */
     public Transfer(Desk desk, Quorum quorum, Seals seals, Ids ids) {
         this.desk = desk;
         this.quorum = quorum;
@@ -44,8 +44,8 @@ public final class Transfer {
     }
 
     /**
-     * A standby takes the lead at once; with a worker or an observer a swap begins, when its code
-     * is given.
+     * Transfers leadership to a standby. For a worker or observer, starts a swap that waits for
+     * confirmation.
      */
     Response makeMaster(Call call) {
         Reading reading = desk.reading(call);
@@ -65,7 +65,7 @@ public final class Transfer {
         return desk.show(desk.reading(call), node);
     }
 
-    /** Where this master led when it was asked and does no more, the caller is to ask again. */
+    /** Transfers leadership; tells the caller to retry if this master has lost it meanwhile. */
     private void handOver(Call call, String to) {
         try {
             Desk.await(call, quorum.transferLeadership(to));
@@ -88,8 +88,8 @@ public final class Transfer {
     }
 
     /**
-     * The active master cannot be removed: it would have to carry out its own removal. Of the
-     * others none, unless it is forced, that leaves a cluster which survives less.
+     * Rejects removing the active master and, unless forced, any removal that reduces fault
+     * tolerance.
      */
     void mayGo(String name, boolean forced) {
         Resources resources = desk.reader().local();

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Users of the VPN, their links and QR codes. */
+/** REST endpoints for VPN users, their links and QR codes. */
 public final class UserEndpoints {
 
     private static final String TAG = "users";
@@ -43,7 +43,7 @@ public final class UserEndpoints {
     private final Seals seals;
     private final Subscriptions subscriptions;
 
-    /** Users. */
+    /** Creates the endpoints. */
     public UserEndpoints(Desk desk, Lists lists, Seals seals, Subscriptions subscriptions) {
         this.desk = desk;
         this.lists = lists;
@@ -51,7 +51,7 @@ public final class UserEndpoints {
         this.subscriptions = subscriptions;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.live(

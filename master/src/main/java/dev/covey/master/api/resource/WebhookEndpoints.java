@@ -25,7 +25,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Who is told of events by HTTP; the cluster shows the host only. */
+/**
+ * REST endpoints for configuring and testing the event webhook. The cluster resource shows only its
+ * host.
+ */
 public final class WebhookEndpoints {
 
     private static final String TAG = "clusters";
@@ -36,7 +39,7 @@ public final class WebhookEndpoints {
     private final Messenger messenger;
     private final InstantSource time;
 
-    /** Settings, and a messenger that tries them. */
+    /** Creates the endpoints. */
     public WebhookEndpoints(Desk desk, Seals seals, Messenger messenger, InstantSource time) {
         this.desk = desk;
         this.seals = seals;
@@ -44,7 +47,7 @@ public final class WebhookEndpoints {
         this.time = time;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.writes(

@@ -1,4 +1,4 @@
-/** The endpoints of the API, one class for each kind of thing. */
+/** The REST endpoints, one class per resource kind, and the handlers they share. */
 @NullMarked
 package dev.covey.master.api.resource;
 

@@ -68,7 +68,7 @@ final class ClientConnection {
         return withinRate(limits.byteRate, bytes);
     }
 
-    /** Frees the connection from the limits for strangers. */
+    /** Exempts the connection from the limits for anonymous clients. */
     void authenticated() {
         if (!authenticated.getAndSet(true)) {
             limits.connectionRate.refund(address, 1);
@@ -92,7 +92,7 @@ final class ClientConnection {
         return Optional.of(request);
     }
 
-    /** Counts an HTTP/2 frame of a stranger until its stream has ended. */
+    /** Counts an anonymous client's HTTP/2 frame until its stream closes. */
     void holdFrameUntil(BooleanSupplier streamEnded) {
         if (isOpenAndAnonymous()) {
             releaseFrames();
@@ -103,7 +103,7 @@ final class ClientConnection {
         }
     }
 
-    /** Stops counting the frames that no stranger holds any longer. */
+    /** Stops counting frames that no anonymous stream holds any longer. */
     void releaseFrames() {
         frames.forEach(
                 (frame, streamEnded) -> {

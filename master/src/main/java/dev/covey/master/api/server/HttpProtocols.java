@@ -50,7 +50,7 @@ final class HttpProtocols {
         // Heap buffers count against the one limit that the launcher sets.
         http.setUseInputDirectByteBuffers(false);
         http.setUseOutputDirectByteBuffers(false);
-        // Target checks the raw path itself, and nothing uses the path as Jetty decodes it.
+        // The API validates the raw path itself, and nothing uses the path as Jetty decodes it.
         http.setUriCompliance(UriCompliance.UNSAFE);
         return http;
     }

@@ -23,8 +23,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 
 /**
- * Listens on one address and answers every request with a handler that never throws. Each request
- * runs on a virtual thread. Thread-safe.
+ * The embedded HTTP server: listens on one address and passes each request, on a virtual thread, to
+ * a handler that must not throw. Thread-safe.
  */
 public final class HttpServer implements AutoCloseable {
 
@@ -133,8 +133,8 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Ends the connections of nodes that are gone, whatever they wait for. To be called now and
-     * then: the second call that finds a node gone ends what it has, so that it hears why.
+     * Closes the connections of removed nodes. Call it periodically: a connection is closed by the
+     * second call that finds its node removed, so the node can learn why first.
      */
     public void sendAway(Predicate<String> gone) {
         tcp.ifPresent(connector -> connector.sendAway(gone));

@@ -1,9 +1,12 @@
 package dev.covey.master.api.server;
 
-/** Tells a listener's limits how far one request has come. For the thread that handles it. */
+/**
+ * Reports a request's progress to the listener's limits and deadlines. Confined to the handler's
+ * thread.
+ */
 interface RequestPermit {
 
-    /** For the Unix socket, which no stranger can reach. */
+    /** For the Unix socket, which only its owner can reach. */
     RequestPermit UNLIMITED = new RequestPermit() {};
 
     /** The request has shown valid credentials. */

@@ -1,6 +1,6 @@
 /**
- * The HTTP server: the only package that knows its library. It turns requests and responses of
- * {@code dev.covey.master.api.http} into bytes on TLS connections, and bounds what a peer may cost.
+ * The HTTP server, and the only package that uses Jetty. It carries the requests and responses of
+ * {@code dev.covey.master.api.http} over TLS and limits the resources a client can use.
  */
 @NullMarked
 package dev.covey.master.api.server;

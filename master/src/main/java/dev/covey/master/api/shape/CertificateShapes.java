@@ -15,12 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Certificates as JSON: authorities first, then those of consoles and of nodes, by name. */
+/**
+ * Renders the cluster's certificates as API JSON: CAs first, then console and node certificates by
+ * name.
+ */
 public record CertificateShapes(Resources resources, Instant now) {
 
     private record Shown(Item item, String node, String name, boolean revoked) {}
 
-    /** All of them. */
+    /** Returns all certificates. */
     public List<CertificateView> all() {
         Map<String, Shown> byFingerprint = new LinkedHashMap<>();
         ClusterTrust.of(resources.view()).stream()
@@ -47,7 +50,7 @@ public record CertificateShapes(Resources resources, Instant now) {
         return all.stream().map(this::shape).toList();
     }
 
-    /** Several masters may show the same bought one. */
+    /** Several masters may serve the same purchased certificate. */
     private static String key(Shown shown) {
         return shown.node().isEmpty() ? "" : "/" + shown.node();
     }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The one judgement of the quorum that all answers use. A stored status cannot say that the quorum
- * is lost, because nobody can write it then.
+ * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost
+ * quorum, because it cannot be written then.
  *
  * @param confirmed false if a majority was asked for this answer and did not confirm it
  */
@@ -25,7 +25,7 @@ public record QuorumState(QuorumView view, boolean confirmed) {
         return view.leader().filter(_ -> ok());
     }
 
-    /** The node ids of the voters that the leader does not hear. */
+    /** Returns the node ids of the voters that the leader cannot reach. */
     public List<String> silentVoters() {
         return view.voters().stream()
                 .filter(member -> !view.answers(member))

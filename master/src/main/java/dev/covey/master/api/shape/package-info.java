@@ -1,7 +1,6 @@
 /**
- * Resources as the API shows them: meta and specification flat, the status inside, what others
- * refer to by id with its name beside it. What is not written here is not shown, so no secret can
- * slip out with a new field.
+ * Renders resources as API JSON: metadata and spec at the top level, status nested, references with
+ * id and name. Fields are listed explicitly, so a new field cannot leak a secret.
  */
 @NullMarked
 package dev.covey.master.api.shape;

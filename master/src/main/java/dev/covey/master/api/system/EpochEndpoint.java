@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code GET /v1/epoch}: how far this one master's copy of the database reaches. Asked when there
- * is no quorum, and by masters that come back: those may have been left outside, so they show no
- * certificate, and nothing here is secret or names anybody.
+ * Serves {@code GET /v1/epoch}, which reports how current this master's copy of the database is. It
+ * is used without quorum and by returning masters that may have been removed, so it needs no
+ * certificate and reveals no secrets or names.
  */
 public final class EpochEndpoint {
 
@@ -28,9 +28,9 @@ public final class EpochEndpoint {
     private final Live live;
 
     /**
-     * What one master says of its own copy.
+     * Creates the endpoint.
      *
-     * @param self its node id
+     * @param self this master's node id
      */
     public EpochEndpoint(String self, Reader reader, Live live) {
         this.self = self;
@@ -38,7 +38,7 @@ public final class EpochEndpoint {
         this.live = live;
     }
 
-    /** The endpoint. */
+    /** Returns the endpoint. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

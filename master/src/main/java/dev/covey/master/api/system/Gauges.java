@@ -15,7 +15,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** Figures in the form of Prometheus. Names of people, and secrets, are not in them. */
+/** Exports a master's metrics in Prometheus format. They contain no user names or secrets. */
 public final class Gauges {
 
     /** The media type of the text. */
@@ -29,7 +29,7 @@ public final class Gauges {
     private final MultiGauge online;
     private final MultiGauge traffic;
 
-    /** Figures of one master and of the nodes that it hears from. */
+    /** Registers the metrics of this master and of the nodes. */
     public Gauges(Reader reader, Live live) {
         this.reader = reader;
         this.live = live;
@@ -59,7 +59,7 @@ public final class Gauges {
                 .increment();
     }
 
-    /** The figures as text. */
+    /** Returns the metrics in Prometheus text format. */
     String text() {
         var resources = reader.local();
         var figures = live.telemetry().latest();

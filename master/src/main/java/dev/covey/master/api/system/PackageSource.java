@@ -3,22 +3,22 @@ package dev.covey.master.api.system;
 import java.nio.file.Path;
 
 /**
- * The program as a package for bare servers. Safe from any thread; the first call may take long.
+ * Provides Covey's installation package to new servers. Thread-safe; the first call may be slow.
  */
 public interface PackageSource {
 
     /**
-     * A packed program.
+     * An installation archive.
      *
      * @param sha256 of the file, hex
      */
     record Archive(Path file, String sha256) {}
 
     /**
-     * The package for one kind of machine.
+     * Returns the package for an architecture.
      *
-     * @param architecture as Debian spells it
-     * @throws dev.covey.model.ProblemException if it cannot be made here
+     * @param architecture its Debian name
+     * @throws dev.covey.model.ProblemException if it cannot be built here
      */
     Archive archive(String architecture);
 

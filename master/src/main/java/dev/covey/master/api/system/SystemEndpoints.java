@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Health, figures, and the package for bare servers. */
+/** HTTP endpoints for health checks, Prometheus metrics and installing Covey on new servers. */
 public final class SystemEndpoints {
 
     private static final String TAG = "system";
@@ -33,9 +33,9 @@ public final class SystemEndpoints {
     private final Supplier<dev.covey.model.Endpoint> here;
 
     /**
-     * What machines ask of one master.
+     * Creates the endpoints.
      *
-     * @param here where this master's HTTPS port is reached from outside
+     * @param here this master's public HTTPS address
      */
     public SystemEndpoints(
             Reader reader,
@@ -50,7 +50,7 @@ public final class SystemEndpoints {
         this.here = here;
     }
 
-    /** The endpoints. */
+    /** Returns the endpoints. */
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.reads(

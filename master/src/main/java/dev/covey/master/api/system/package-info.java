@@ -1,5 +1,6 @@
 /**
- * What machines ask: whether this master is well, its figures, and the program for bare servers.
+ * Endpoints for monitoring systems and other machines: health, metrics, epoch and the installation
+ * package.
  */
 @NullMarked
 package dev.covey.master.api.system;

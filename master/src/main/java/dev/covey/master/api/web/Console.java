@@ -16,9 +16,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Serves the console under every path that nothing else has: files as they are, and for paths of
- * pages the one document that shows them all. Files whose names carry a hash never change and are
- * kept for a year. Safe from any thread.
+ * Serves the web console's static files on all non-API paths, with {@code index.html} as the
+ * fallback for pages. Browsers cache files with hashed names for a year. Thread-safe.
  */
 public final class Console implements Function<Request, Response> {
 
@@ -87,7 +86,7 @@ public final class Console implements Function<Request, Response> {
         return file(request, INDEX, index.orElseThrow(Refusals::noSuchPath));
     }
 
-    /** Only names that a build makes; what else could be in the class path is out of reach. */
+    /** Accepts only plain file names, so the rest of the class path is unreachable. */
     private static String name(List<String> segments) {
         if (segments.isEmpty()) {
             return INDEX;
@@ -132,7 +131,7 @@ public final class Console implements Function<Request, Response> {
         return accept.contains(type) || accept.contains("*/*");
     }
 
-    /** What is there is kept; what is not is asked for again, so that nobody fills the memory. */
+    /** Caches existing files only, so requests for missing ones cannot fill memory. */
     private Optional<Asset> asset(String name) {
         Asset known = assets.get(name);
         if (known != null) {

@@ -1,4 +1,4 @@
-/** The console: files from the class path, served so that browsers keep what never changes. */
+/** Serves the web console from the class path, with cache headers for immutable files. */
 @NullMarked
 package dev.covey.master.api.web;
 

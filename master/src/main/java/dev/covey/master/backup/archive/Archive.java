@@ -24,9 +24,9 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * All that a cluster is made of. The file is the line {@code covey backup 2}, then, encrypted: who
- * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the
- * database. Prints without the keys.
+ * The contents and file format of a cluster backup. The file is the line {@code covey backup 2},
+ * then, encrypted: who wrote it (JSON), the masters' keys (PEM), both behind their length, and a
+ * snapshot of the database. Prints without the keys.
  *
  * @param origin where it comes from
  * @param authorities that the cluster believes
@@ -40,16 +40,16 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
     private static final int BUFFER = 1 << 16;
 
     /**
-     * Where a backup comes from.
+     * Identifies the source of a backup.
      *
      * @param cluster the cluster's id
-     * @param node the id of the master that wrote it, whose place a new machine takes
+     * @param node id of the master that wrote it, which the restoring machine replaces
      * @param savedAt cluster time
-     * @param version of the program
+     * @param version the Covey version
      */
     public record Origin(String cluster, String node, Instant savedAt, String version) {}
 
-    /** Writes it to a file that is there and empty. */
+    /** Writes the backup to an existing, empty file. */
     public void write(Path file, String passphrase, Randomness random) throws IOException {
         try (OutputStream raw = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
             raw.write(MAGIC);
@@ -71,10 +71,9 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
     }
 
     /**
-     * Reads all of it.
+     * Reads a backup.
      *
-     * @throws ProblemException for another passphrase, and for a file that is none, or is not all
-     *     that was written
+     * @throws ProblemException if the passphrase is wrong, or the file is damaged or not a backup
      */
     public static Archive read(Path file, String passphrase) {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a backup's file, such as {@code covey-1a2b3c4d-20261218T030000Z.backup}: so backups
- * of several clusters may lie in one place, and sort by their time.
+ * A backup's file name, such as {@code covey-1a2b3c4d-20261218T030000Z.backup}. Names sort by time
+ * and let several clusters share a target.
  *
  * @param cluster the first eight characters of the cluster's id
  */
@@ -21,12 +21,12 @@ public record ArchiveName(String cluster, Instant savedAt) {
     private static final Pattern FORM =
             Pattern.compile("covey-([a-z0-9-]{1,8})-([0-9]{8}T[0-9]{6}Z)\\.backup");
 
-    /** The name of a backup that is made now. */
+    /** Returns the name for a backup taken at {@code now}. */
     public static ArchiveName of(String clusterId, Instant now) {
         return new ArchiveName(clusterId.substring(0, Math.min(8, clusterId.length())), now);
     }
 
-    /** Reads the name of a file; empty for one that is no backup. */
+    /** Parses a file name; empty if it is not a backup name. */
     public static Optional<ArchiveName> parse(String name) {
         Matcher matcher = FORM.matcher(name);
         if (!matcher.matches()) {

@@ -1,7 +1,4 @@
-/**
- * What a backup holds and how it is written: the masters' keys and all of the database, as of one
- * moment, in one encrypted file.
- */
+/** The backup file format: the master keys and a database snapshot in one encrypted file. */
 @NullMarked
 package dev.covey.master.backup.archive;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A directory of this machine, which may be a mounted one. Files are for their owner only. */
+/** Stores backups in a local or mounted directory. Files are for their owner only. */
 public record Folder(Path directory) implements Place {
 
     private static final int MOST = 10_000;
@@ -50,7 +50,7 @@ public record Folder(Path directory) implements Place {
             Files.deleteIfExists(partial);
             throw e;
         }
-        // A rename is lasting only when the directory is on the disk too.
+        // A rename is durable only after the directory is synced.
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

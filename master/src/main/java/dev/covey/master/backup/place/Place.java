@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A directory or a bucket. Blocks; safe from any thread. */
+/** Storage for backups: a directory or an S3 bucket. Blocks; safe from any thread. */
 public interface Place {
 
-    /** A file that lies there. */
+    /** A stored file. */
     record Stored(String name, long bytes) {}
 
-    /** All files directly in it, in any order; at most some ten thousand. */
+    /** Lists the top-level files in any order, up to a limit of 10,000 or more. */
     List<Stored> list() throws IOException, InterruptedException;
 
-    /** Puts a file there under a name, whole or not at all. */
+    /** Stores a file atomically under a name. */
     void put(String name, Path file) throws IOException, InterruptedException;
 
-    /** Writes the content of a file into one that is there already. */
+    /** Downloads a stored file into an existing local file. */
     void get(String name, Path into) throws IOException, InterruptedException;
 
     /** Deletes a file. */

@@ -1,6 +1,6 @@
 /**
- * Where backups lie: a place takes whole files under names, lists them, and gives them back. What
- * was interrupted never stands under a file's name.
+ * Backup targets, which store, list and return files. An interrupted write never appears under the
+ * final name.
  */
 @NullMarked
 package dev.covey.master.backup.place;

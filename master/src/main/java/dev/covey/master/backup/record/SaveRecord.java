@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The backups of this cluster to its usual place.
+ * The backup schedule and the results of recent backups.
  *
  * @param schedule where and when; empty if nobody has said
  * @param operations that saved it, or tried to, the newest first
@@ -24,7 +24,7 @@ public record SaveRecord(
         Optional<BackupSchedule> schedule,
         List<Resource<OperationSpec, OperationStatus>> operations) {
 
-    /** The parameter of an operation that saves to another place than the usual one. */
+    /** The operation parameter that overrides the configured destination. */
     public static final String ELSEWHERE = "to";
 
     private static final Duration AGAIN = Duration.ofHours(1);
@@ -34,7 +34,7 @@ public record SaveRecord(
         operations = List.copyOf(operations);
     }
 
-    /** As the store has it. */
+    /** Reads the backup history from the store. */
     public static SaveRecord of(Resources resources) {
         return new SaveRecord(
                 resources.list(Type.OWN_CLUSTER).stream()
@@ -64,7 +64,7 @@ public record SaveRecord(
                 .orElse(State.PENDING);
     }
 
-    /** When the newest good one was begun. */
+    /** Returns when the latest successful backup started. */
     public Optional<Instant> lastGood() {
         return operations.stream()
                 .filter(operation -> state(operation) == State.SUCCEEDED)
@@ -72,7 +72,7 @@ public record SaveRecord(
                 .map(SaveRecord::begun);
     }
 
-    /** Why the newest one that has ended failed; empty if it did not. */
+    /** Returns why the latest finished backup failed; empty if it did not. */
     public Optional<String> failure() {
         return operations.stream()
                 .filter(operation -> state(operation).ended())
@@ -83,8 +83,8 @@ public record SaveRecord(
     }
 
     /**
-     * When the next one is due, which may be past; empty while one is under way, and where none is
-     * scheduled. One that was not good is followed by another within the hour.
+     * Returns when the next backup is due, possibly in the past; empty if one is running or none is
+     * scheduled. An unsuccessful backup is retried after an hour.
      */
     public Optional<Instant> next() {
         Optional<Duration> period = period();
@@ -105,7 +105,7 @@ public record SaveRecord(
                 .map(Duration::ofHours);
     }
 
-    /** Since when a good one is missing: there has been none for twice the period. */
+    /** Returns since when no backup has succeeded, if that is more than two periods ago. */
     public Optional<Instant> overdue(Instant now) {
         return period().flatMap(
                         each ->

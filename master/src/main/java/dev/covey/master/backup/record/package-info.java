@@ -1,4 +1,4 @@
-/** How saving the cluster went and when it is due: read from its settings and its operations. */
+/** Derives the backup history and the next due time from settings and operations. */
 @NullMarked
 package dev.covey.master.backup.record;
 

@@ -3,7 +3,7 @@ package dev.covey.master.backup.s3;
 import java.net.URI;
 
 /**
- * Who asks, and where. Prints without the secret.
+ * The endpoint and credentials for an S3 service. Prints without the secret.
  *
  * @param endpoint URL of the service, without a path
  */

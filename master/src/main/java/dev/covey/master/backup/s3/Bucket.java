@@ -30,8 +30,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Objects of one bucket under one prefix. An upload is one request, which the service takes whole
- * or not at all, and whose hash it checks.
+ * Stores backups under a prefix in an S3 bucket. An upload is one request, which the service takes
+ * whole or not at all, and whose hash it checks.
  *
  * @param prefix empty, or ends with a slash
  * @param clock tells the time that requests are signed for
@@ -39,10 +39,10 @@ import java.util.regex.Pattern;
 public record Bucket(Access access, String name, String prefix, InstantSource clock)
         implements Place {
 
-    /** What services take in one request. */
+    /** The S3 size limit for a single upload. */
     private static final long LARGEST = 5L << 30;
 
-    /** One for all: between backups it is idle. */
+    /** Shared, because it is idle between backups. */
     private static final HttpClient CLIENT =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
@@ -63,7 +63,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
         List<Stored> all = new ArrayList<>();
         String next = "";
         for (int page = 0; page < MOST_PAGES; page++) {
-            // In the order of their names, as the signature wants them.
+            // The signature requires query parameters sorted by name.
             String from = next.isEmpty() ? "" : "continuation-token=" + encoded(next) + "&";
             URI uri = uri("", "?" + from + "delimiter=%2F&list-type=2&prefix=" + encoded(prefix));
             Listing listing =
@@ -92,7 +92,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
     public void get(String object, Path into) throws IOException, InterruptedException {
         HttpRequest request =
                 request("GET", uri(object), BodyPublishers.noBody(), NOTHING, TRANSFER);
-        // What is refused is an answer of its own, not the file.
+        // Keep error responses out of the file.
         HttpResponse<byte[]> answer =
                 CLIENT.send(
                         request,
@@ -147,7 +147,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
         return URI.create(endpoint + "/" + name + path + query);
     }
 
-    /** As the signature wants it: only letters, digits and {@code -._~} stand for themselves. */
+    /** Percent-encodes everything but letters, digits and {@code -._~}, as signing requires. */
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")

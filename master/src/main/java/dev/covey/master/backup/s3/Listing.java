@@ -11,9 +11,9 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * One page of the answer to ListObjectsV2.
+ * One page of an S3 ListObjectsV2 response.
  *
- * @param next asks for the next page; empty if this is the last
+ * @param next continuation token; empty on the last page
  */
 record Listing(List<Stored> objects, String next) {
 
@@ -42,7 +42,7 @@ record Listing(List<Stored> objects, String next) {
                 case "Size" -> objects.add(new Stored(key, Long.parseLong(in.getElementText())));
                 case "NextContinuationToken" -> next = in.getElementText();
                 default -> {
-                    // what else it says of objects does not matter here
+                    // other attributes are not needed
                 }
             }
         }

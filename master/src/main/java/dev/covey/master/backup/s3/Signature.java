@@ -13,10 +13,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AWS Signature Version 4, as "Authenticating Requests: Using the Authorization Header" of Amazon
- * S3's API reference has it. Signs host, date and the hash of the body.
+ * Signs S3 requests with AWS Signature Version 4, covering the host, date and body hash. See
+ * "Authenticating Requests: Using the Authorization Header" in the S3 API reference.
  *
- * @param at of this machine's clock; services refuse one that is more than 15 minutes off
+ * @param at local time; services reject a skew of more than 15 minutes
  */
 record Signature(Access access, Instant at) {
 
@@ -60,7 +60,7 @@ record Signature(Access access, Instant at) {
                         .formatted(METHOD, access.accessKey(), scope, SIGNED, signature));
     }
 
-    /** As the HTTP client writes it: without a port that goes without saying. */
+    /** Returns the Host header as the HTTP client sends it, without a default port. */
     private static String host(URI uri) {
         int usual = uri.getScheme().equals("https") ? 443 : 80;
         boolean plain = uri.getPort() == -1 || uri.getPort() == usual;

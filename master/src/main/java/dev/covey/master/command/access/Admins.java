@@ -11,10 +11,10 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 
-/** What holds for all administrators together. */
+/** Rules shared by the commands on administrators: keep one admin, and close sessions. */
 final class Admins {
 
-    /** Sessions that one transaction ends; whoever has more than these has them expire. */
+    /** Maximum sessions closed in one transaction; any others are left to expire. */
     private static final int MOST_SESSIONS = 100;
 
     private Admins() {}
@@ -37,7 +37,7 @@ final class Admins {
         draft.expectUnchanged(Key.specPrefix(Kind.ADMIN));
     }
 
-    /** Ends the sessions of an administrator but one. */
+    /** Closes an administrator's sessions, except the given one. */
     static void endSessions(Draft draft, Moment moment, String admin, String keep) {
         moment.resources().list(Type.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))

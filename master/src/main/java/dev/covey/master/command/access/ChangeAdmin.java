@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Changes an administrator; what is absent stays.
+ * Updates an administrator; absent fields are unchanged.
  *
  * @param admin id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeAdmin(
         String admin, OptionalLong revision, Optional<String> name, Optional<Permission> role)

@@ -9,7 +9,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 
 /**
- * Ends a session.
+ * Closes an administrator's login session.
  *
  * @param id hex SHA-256 of the cookie's value
  */

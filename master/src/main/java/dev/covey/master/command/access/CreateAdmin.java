@@ -10,7 +10,7 @@ import dev.covey.model.Meta;
 import dev.covey.model.Permission;
 
 /**
- * Makes an administrator.
+ * Creates an administrator.
  *
  * @param mustChange true if the password was chosen for, not by, the administrator
  */
@@ -36,7 +36,7 @@ public record CreateAdmin(String name, Permission role, String passwordHash, boo
                 "name " + name + ", role " + role);
     }
 
-    /** Never the hash. */
+    /** Omits the hash. */
     @Override
     public String toString() {
         return "CreateAdmin[" + name + "]";

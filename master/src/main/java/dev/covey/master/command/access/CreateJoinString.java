@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Makes a permission to join, whose secret is shown once.
+ * Creates a join string, whose secret is shown once.
  *
  * @param life one minute to 30 days
  * @param uses how many machines may join with it, 1-1000
- * @param cidr where joiners must come from; empty for anywhere
- * @param admission whether an administrator must say yes to each machine
+ * @param cidr allowed source range; empty for any
+ * @param admission whether an administrator must approve each machine
  */
 public record CreateJoinString(
         Set<Role> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)

@@ -18,7 +18,7 @@ import dev.covey.runtime.resource.Draft;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Makes an API token, whose text is shown once. */
+/** Creates an API token, whose text is shown once. */
 public record CreateToken(String name, Permission role, Optional<Instant> expiresAt)
         implements Command {
 

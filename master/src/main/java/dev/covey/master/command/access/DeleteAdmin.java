@@ -13,10 +13,10 @@ import dev.covey.runtime.resource.Draft;
 import java.util.OptionalLong;
 
 /**
- * Deletes an administrator and ends the sessions.
+ * Deletes an administrator and closes their sessions.
  *
  * @param admin id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteAdmin(String admin, OptionalLong revision) implements Command {
 

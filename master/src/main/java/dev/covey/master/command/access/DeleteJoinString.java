@@ -10,7 +10,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 
 /**
- * Deletes a join string, which stops working; who has joined with it stays.
+ * Revokes a join string. Nodes that joined with it are unaffected.
  *
  * @param joinString id or name
  */

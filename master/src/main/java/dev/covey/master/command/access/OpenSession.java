@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Opens a session of an administrator whose password was checked. Sessions that have expired go.
+ * Opens a session for an authenticated administrator and deletes expired sessions.
  *
  * @param admin whose password was checked, as it was then
  * @param id hex SHA-256 of the cookie's value
@@ -54,7 +54,7 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
         return Drafted.of(draft, new Key(Kind.SESSION, id), "admin " + admin.name());
     }
 
-    /** Never the hashes. */
+    /** Omits the hashes. */
     @Override
     public String toString() {
         return "OpenSession[" + admin.name() + "]";

@@ -12,11 +12,11 @@ import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
 
 /**
- * Gives an administrator another password and ends the sessions.
+ * Sets an administrator's password and closes their sessions.
  *
  * @param admin id or name
  * @param mustChange true if the password was chosen for, not by, the administrator
- * @param keep id of a session that goes on
+ * @param keep id of a session to keep open
  */
 public record SetPassword(
         String admin, String passwordHash, boolean mustChange, Optional<String> keep)
@@ -41,7 +41,7 @@ public record SetPassword(
         return Drafted.of(draft, old.key(), "name " + old.name());
     }
 
-    /** Never the hash. */
+    /** Omits the hash. */
     @Override
     public String toString() {
         return "SetPassword[" + admin + "]";

@@ -1,4 +1,4 @@
-/** Use cases of access: administrators, sessions, tokens and join strings. */
+/** Commands for access control: administrators, sessions, tokens and join strings. */
 @NullMarked
 package dev.covey.master.command.access;
 

@@ -19,7 +19,7 @@ import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
 
 /**
- * Has an elastic cluster reached under a name.
+ * Adds a TLS domain to an elastic cluster.
  *
  * @param id that the domain will have, for whose row its key is sealed
  * @param account for ACME services, if the cluster has none yet

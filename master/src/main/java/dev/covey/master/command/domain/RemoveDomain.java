@@ -14,11 +14,11 @@ import dev.covey.model.Type;
 import java.util.OptionalLong;
 
 /**
- * Has an elastic cluster reached under a name no longer.
+ * Removes a domain from an elastic cluster.
  *
  * @param cluster id
  * @param name id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record RemoveDomain(String cluster, String name, OptionalLong revision) implements Command {
 

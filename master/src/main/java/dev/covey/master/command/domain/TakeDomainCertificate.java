@@ -10,7 +10,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 
 /**
- * Has load balancers show a certificate for a domain.
+ * Stores the certificate that load balancers serve for a domain.
  *
  * @param domain id
  */

@@ -1,4 +1,4 @@
-/** Use cases of domains: names under which elastic clusters are reached by TLS. */
+/** Commands for domains, the names under which elastic clusters serve TLS. */
 @NullMarked
 package dev.covey.master.command.domain;
 

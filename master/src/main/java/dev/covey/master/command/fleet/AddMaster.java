@@ -17,16 +17,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Has a node become a master beside what it is. It gets the keys of one and is let into the group,
- * first without a vote. An observer may get a vote from now on. One that is a master already stays
- * it.
+ * Adds the master role to a node, which then gets the master keys and joins the Raft group as a
+ * learner. An observer becomes eligible to vote; other masters are unchanged.
  *
  * @param node id or name
  * @param operation the id of the operation that asks for it; empty for none
  */
 public record AddMaster(String node, String operation) implements Command {
 
-    /** As many as a group may have members. */
+    /** The maximum size of the Raft group. */
     private static final int MOST_MASTERS = 15;
 
     @Override
@@ -57,7 +56,7 @@ public record AddMaster(String node, String operation) implements Command {
         return Drafted.of(draft, old.key(), "name " + old.name());
     }
 
-    /** The roles of an observer that is one no more. */
+    /** Returns the node's roles without the observer role. */
     public static Set<Role> voting(NodeSpec observer) {
         Set<Role> roles = new HashSet<>(observer.roles());
         roles.remove(Role.OBSERVER);

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Has a machine wait for an administrator, where its join string says so. Nothing is held for it
- * meanwhile: name and address are judged when it is let in.
+ * Queues a joining machine for approval, if its join string requires that. Its name and address are
+ * not reserved, but checked when it joins.
  *
  * @param secretId id of the join string
  */
@@ -60,7 +60,7 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
         return Drafted.of(draft, key, detail);
     }
 
-    /** Requests that still count, but for this machine's own. */
+    /** Returns the unexpired requests of other machines. */
     private List<JoinRequest> standing(JoinStringStatus status, Instant now) {
         List<JoinRequest> others =
                 status.requests().stream()

@@ -15,11 +15,11 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /**
- * Changes where a cluster is reached whichever master is active.
+ * Updates a cluster's stable addresses.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
- * @param change of what was
+ * @param revision the expected revision, if any
+ * @param change maps the old addresses to the new
  */
 public record ChangeAddress(
         String cluster, OptionalLong revision, UnaryOperator<StableAddress> change)

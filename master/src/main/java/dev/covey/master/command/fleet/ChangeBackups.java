@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Says where and when the cluster is saved; what is absent stays as it was.
+ * Updates the backup destination and schedule; absent fields are unchanged.
  *
  * @param cluster id
  */
@@ -28,7 +28,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
     private static final int DAILY = 24;
     private static final int WEEK = 7;
 
-    /** What is asked for. Prints without its secrets. */
+    /** The requested settings. {@code toString} omits the secrets. */
     public record Wish(
             Optional<String> to,
             Optional<Integer> everyHours,
@@ -41,7 +41,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
         }
     }
 
-    /** How the bucket is reached, as far as that is asked for. Prints without its secret. */
+    /** The requested bucket settings. {@code toString} omits the secret. */
     public record Bucket(
             Optional<String> endpoint,
             Optional<String> region,

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Changes a cluster; what is absent stays.
+ * Changes a cluster; absent fields are unchanged.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeCluster(
         String cluster,

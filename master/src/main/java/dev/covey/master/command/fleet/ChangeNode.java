@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * Changes a node.
  *
  * @param node id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeNode(String node, OptionalLong revision, NodeInput input) implements Command {
 

@@ -17,8 +17,8 @@ import dev.covey.runtime.resource.Ordered;
 import java.util.List;
 
 /**
- * Lets a machine in that waits, or refuses it. It comes in when it asks the next time, if its join
- * string, name and address are good then.
+ * Approves or rejects a pending join. An approved machine joins on its next attempt, if its join
+ * string, name and address are still valid.
  *
  * @param joinString id or name
  * @param request id of the request

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Removes a node forever, with its inbounds. Its key is no longer pinned, so nobody lets it in, and
- * its id is not given out again. The last master cannot be removed.
+ * Permanently removes a node and its inbounds. Its key is no longer accepted and its id is never
+ * reused. The last master cannot be removed.
  *
  * @param node id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteNode(String node, OptionalLong revision) implements Command {
 
@@ -63,7 +63,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     }
 
     /**
-     * Refuses what must not be removed.
+     * Rejects removing the last master, or any node while the topology is locked.
      *
      * @param operation the id of the operation that asks for it; empty for none
      */
@@ -100,8 +100,8 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     }
 
     /**
-     * What stands alone would be lost with its disk: somebody must have said so of each. What
-     * belongs to an elastic cluster leaves by itself, once the node is to be emptied.
+     * Rejects a node that still has instances. Standalone ones must be deleted explicitly; those of
+     * elastic clusters move when the node is drained.
      */
     private static void guests(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         List<Resource<InstanceSpec, InstanceStatus>> all =

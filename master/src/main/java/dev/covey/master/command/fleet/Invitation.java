@@ -17,16 +17,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A join string that is good for a machine.
+ * A join string that has been validated for a joining machine.
  *
- * @param earlier the node that the machine became when it joined before and has not been heard from
- *     since: its answer was lost, or it died half-way. It may have its papers again.
+ * @param earlier the node from an interrupted earlier join by this machine, which never reported
+ *     and may get its credentials again
  */
 record Invitation(
         Resource<JoinStringSpec, JoinStringStatus> string,
         Optional<Resource<NodeSpec, NodeStatus>> earlier) {
 
-    /** Refuses unless there is one; who does not have its secret learns nothing else. */
+    /** Validates the join string. A caller without its secret learns nothing else. */
     static Invitation of(Moment moment, String secretId, JoinAttempt attempt, Joiner joiner) {
         Resources resources = moment.resources();
         Resource<JoinStringSpec, JoinStringStatus> string =
@@ -63,7 +63,7 @@ record Invitation(
         return earlier.map(Resource::id).orElse(joiner.id());
     }
 
-    /** Whether an administrator must still say yes; refuses if one has said no. */
+    /** Returns whether approval is still needed; throws if the request was rejected. */
     boolean mustWait(Joiner joiner, Instant now) {
         boolean before = earlier.filter(node -> status().usedBy().contains(node.id())).isPresent();
         if (!string.spec().approval() || before) {
@@ -78,7 +78,7 @@ record Invitation(
         return request.filter(r -> r.decision() == Decision.APPROVED).isEmpty();
     }
 
-    /** What the machine has asked for already. */
+    /** Returns the machine's unexpired join request, if any. */
     Optional<JoinRequest> request(Joiner joiner, Instant now) {
         return status().requestOf(joiner.keyPin()).filter(r -> r.standsAt(now));
     }

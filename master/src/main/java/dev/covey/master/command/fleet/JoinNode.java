@@ -23,15 +23,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets a machine in with a join string, which is used up by the same transaction. A machine that
- * was let in before, has the same key and was never heard from is let in once more as the same
- * node: it had no answer, or died before it could use it.
+ * Adds a machine as a node and consumes one use of its join string in the same transaction. A
+ * machine that joined with the same key but never reported rejoins as the same node.
  *
  * @param secretId id of the join string
  */
 public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) implements Command {
 
-    /** What a machine is told that must wait. */
+    /** The message for a machine that awaits approval. */
     public static final String AWAITED =
             "Expected an administrator to approve this machine, but the request is still pending."
                     + " The machine retries automatically.";
@@ -49,16 +48,13 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         return "join";
     }
 
-    /** Each changes the list of nodes, and is judged by it. */
+    /** Joins run one at a time, because each reads and changes the node list. */
     @Override
     public Optional<String> lane() {
         return Optional.of("join");
     }
 
-    /**
-     * Everything that stands in the way now. Who has no join string that is good learns nothing
-     * else.
-     */
+    /** Returns all obstacles to the join. A caller without a valid join string learns only that. */
     public List<Problem> faults(Moment moment) {
         Resources resources = moment.resources();
         List<Problem> faults = new ArrayList<>();
@@ -85,15 +81,12 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         return Invitation.of(moment, secretId, attempt, joiner);
     }
 
-    /** Refuses who has no join string that is good for it. */
+    /** Throws unless the join string is valid for this machine. */
     public void checkInvited(Moment moment) {
         var _ = invitation(moment);
     }
 
-    /**
-     * Whether an administrator must say yes first; the request, if the machine has made one.
-     * Refuses if an administrator has said no.
-     */
+    /** Returns whether approval is needed, and any existing request. Throws if it was rejected. */
     public Waiting waiting(Moment moment) {
         Invitation invitation = invitation(moment);
         return new Waiting(
@@ -101,7 +94,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                 invitation.request(joiner, moment.now()));
     }
 
-    /** How a machine stands with an administrator. */
+    /** The approval state of a joining machine. */
     public record Waiting(boolean required, Optional<JoinRequest> request) {}
 
     @Override
@@ -143,7 +136,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                         ? node.meta().next()
                         : node.meta().next().named(joiner.name());
         draft.update(node, meta, joiner.spec());
-        // It has its ten minutes again.
+        // Restarts the ten-minute join timeout.
         node.status()
                 .ifPresent(
                         s ->
@@ -189,7 +182,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         }
     }
 
-    /** A name that was asked for must be free; one made up gets a number. */
+    /** Returns the requested name, or generates an unused one. */
     private String freeName(Resources resources) {
         String made = "node-" + joiner.id().substring(0, 8);
         String name = joiner.name().isEmpty() ? made : joiner.name();

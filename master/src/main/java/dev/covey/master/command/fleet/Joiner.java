@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * A machine that wants to join, as it describes itself.
  *
- * @param id that it will have
+ * @param id the id to assign
  * @param name empty for one made of its id
  * @param keyPin of the key whose possession it has shown
  */
@@ -29,7 +29,7 @@ public record Joiner(
         links = List.copyOf(links);
     }
 
-    /** The node that it becomes; what makes no sense is refused. */
+    /** Returns the validated spec of the future node. */
     public NodeSpec spec() {
         return new NodeSpec(
                 roles,

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Shows a cluster here that lives on other servers, and starts the operation that looks at it. One
- * that is archived here is linked again.
+ * Links an existing cluster and starts the operation that checks it. An archived cluster is linked
+ * again.
  *
  * @param operation the id that the operation will have
  * @param cluster the id that the other cluster says it has
@@ -115,7 +115,7 @@ public record LinkCluster(
         }
     }
 
-    /** Never the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "LinkCluster[" + name + "]";

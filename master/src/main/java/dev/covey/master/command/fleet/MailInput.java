@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How mail is to be sent.
+ * Requested SMTP settings.
  *
- * @param port absent for the usual one
- * @param password absent for the one that was given before, if the login is the same
+ * @param port absent for the default
+ * @param password absent to keep the stored one, if the login is unchanged
  */
 public record MailInput(
         String server,
@@ -38,8 +38,8 @@ public record MailInput(
     }
 
     /**
-     * The settings given those that were. A password goes to the server that it was given for and
-     * to no other, so that who may change settings cannot have it sent to a server of theirs.
+     * Returns the new settings. The stored password is kept only for the same login, so it cannot
+     * be redirected to another server.
      */
     MailSettings after(Optional<MailSettings> before, Function<String, Sealed> seal) {
         Optional<Sealed> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
@@ -58,7 +58,7 @@ public record MailInput(
         return port.orElse(security.port());
     }
 
-    /** Never the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "MailInput[" + server + "]";

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be changed of a node; what is absent stays.
+ * Requested changes to a node; absent fields are unchanged.
  *
- * @param links all of them, in place of those there were
- * @param standInSeconds 0: it is to take no master's place
+ * @param links replaces all links
+ * @param standInSeconds 0 if it must not stand in for a master
  */
 public record NodeInput(
         Optional<String> name,
@@ -22,7 +22,7 @@ public record NodeInput(
         Optional<Integer> standInSeconds,
         Labels labels) {
 
-    /** Only another availability. */
+    /** Returns an input that changes only the availability. */
     public static NodeInput of(NodeSpec.Availability availability) {
         return new NodeInput(
                 Optional.empty(),
@@ -35,7 +35,7 @@ public record NodeInput(
                 Labels.UNCHANGED);
     }
 
-    /** Only other labels. */
+    /** Returns an input that changes only labels. */
     public static NodeInput of(Labels labels) {
         return new NodeInput(
                 Optional.empty(),
@@ -63,7 +63,7 @@ public record NodeInput(
         return standInSeconds.map(now::standingIn).orElse(now);
     }
 
-    /** Users follow where they dialled an address that other nodes dialled, too, and that goes. */
+    /** If the public address was that of a removed link, it moves to the new best link. */
     private String publicAddress(NodeSpec was) {
         boolean goes =
                 links.isPresent()

@@ -9,7 +9,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Ordered;
 
 /**
- * Notes that the lead is about to be handed to another master, before it is.
+ * Records an event and an audit entry before a leadership transfer.
  *
  * @param node id or name
  */

@@ -9,15 +9,15 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
-/** Where nodes are reached: never two at one place. */
+/** Checks that no two nodes share an address and agent port. */
 final class Place {
 
     private Place() {}
 
     /**
-     * Refuses addresses of which another node has one, unless the machines are told apart by ports.
+     * Rejects an address that another node uses with the same agent port.
      *
-     * @param self the node that is to have them; its own do not stand in its way
+     * @param self id of the node being checked
      */
     static void mustBeFree(Resources resources, String self, NodeSpec wanted) {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {

@@ -16,8 +16,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Has a master become a worker. It leaves the group, having handed over if it is the active one,
- * and gives up its copy of the database and the keys of a master. What is no master stays as it is.
+ * Demotes a master to worker. It hands over if active, leaves the Raft group, and deletes its
+ * database and master keys. A worker is unchanged.
  *
  * @param node id or name
  * @param operation the id of the operation that asks for it; empty for none

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Says how a cluster sends mail.
+ * Sets or clears a cluster's email settings.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  * @param input absent for no mail
  */
 public record SetMail(String cluster, OptionalLong revision, Optional<MailInput> input, Seals seals)

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Says who is told of events.
+ * Sets or clears the webhook that receives events.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
- * @param target absent for nobody
- * @param severity of the least event that is told
+ * @param revision the expected revision, if any
+ * @param target absent to remove it
+ * @param severity the minimum severity to send
  */
 public record SetWebhook(
         String cluster,

@@ -15,12 +15,11 @@ import dev.covey.runtime.resource.Draft;
 import java.util.OptionalLong;
 
 /**
- * Lets go of a linked cluster, which goes on by itself: its token is forgotten here, and its card
- * stays, archived.
+ * Unlinks a cluster, which keeps running. Its token is discarded and its entry is archived.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
- * @param forget whether the card goes, too
+ * @param revision the expected revision, if any
+ * @param forget whether to delete the entry too
  */
 public record UnlinkCluster(String cluster, OptionalLong revision, boolean forget)
         implements Command {
@@ -49,7 +48,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
         return Drafted.of(draft, old.key(), "name " + old.name());
     }
 
-    /** How a cluster is linked; one's own is not. */
+    /** Returns a cluster's link settings; throws if it is not linked. */
     public static RemoteCluster linked(Resource<ClusterSpec, ClusterStatus> cluster) {
         return cluster.spec()
                 .remote()

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which versions of Covey work together: neighbours, for upgrades go node by node. */
+/**
+ * Checks that a joining node is within one minor version of the masters, which allows rolling
+ * upgrades.
+ */
 public final class Versions {
 
     private static final Pattern NUMBERED =
@@ -18,7 +21,9 @@ public final class Versions {
 
     private Versions() {}
 
-    /** What is wrong with a joiner's version; one that has no number is not judged. */
+    /**
+     * Returns a problem if the joiner's version is incompatible. Unnumbered versions always pass.
+     */
     public static Optional<Problem> fault(String joiner, Resources resources) {
         return resources.list(Type.NODE).stream()
                 .filter(node -> node.spec().master())

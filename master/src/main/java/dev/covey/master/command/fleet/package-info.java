@@ -1,4 +1,4 @@
-/** Use cases of the fleet: the cluster itself, its nodes, and who joins it. */
+/** Commands for cluster settings, nodes, joins and linked clusters. */
 @NullMarked
 package dev.covey.master.command.fleet;
 

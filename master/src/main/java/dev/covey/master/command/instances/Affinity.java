@@ -11,14 +11,14 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 
 /**
- * Refuses wishes that contradict each other, so that no worker could ever grant them. What another
- * worker could grant is no contradiction: such an instance waits for it, and says so.
+ * Rejects contradictory placement constraints of an instance. Constraints that a future worker
+ * could satisfy are accepted, and the instance stays pending.
  */
 final class Affinity {
 
     private Affinity() {}
 
-    /** The same wish with the node's id, if there can be a place for it. */
+    /** Validates the constraints and returns them with node names resolved to ids. */
     static Wish feasible(Resources resources, Wish wish) {
         Wish found = preferring(resources, wish.node().isEmpty() ? wish : at(resources, wish));
         if (!wish.together().isEmpty()) {
@@ -45,7 +45,7 @@ final class Affinity {
         if (wish.prefer().isEmpty()) {
             return wish;
         }
-        // Of those that are kept together the first decides where the others are.
+        // The first instance of an affinity group determines where the others run.
         Check.that(
                 wish.node().isEmpty() && wish.together().isEmpty(),
                 "prefer",

@@ -24,14 +24,14 @@ import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes an elastic cluster; what is absent stays. If its instances are to be made of something
- * else, the answer is an operation that tells how far they are.
+ * Updates an elastic cluster; absent fields are unchanged. If that starts a rollout, the result is
+ * the operation that tracks it.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  * @param operation id that the operation will have
  * @param fields of {@link ElasticForm}
- * @param secrets what changes of what its instances get beside
+ * @param secrets environment and user data
  */
 public record ChangeElastic(
         String cluster,
@@ -104,9 +104,9 @@ public record ChangeElastic(
     }
 
     /**
-     * How many instances there would be after a change.
+     * Returns the scaling settings that a patch would produce.
      *
-     * @param fields as of a change; those that say nothing of the number count for nothing
+     * @param fields the patch; only scaling fields have an effect
      */
     public static Scale tried(ElasticSpec was, ObjectNode fields) {
         return ElasticForm.of(was).merged(fields).scale();

@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Starts, stops or renames an instance; what is absent stays. What it was made of does not change.
+ * Starts, stops or renames an instance; absent fields are unchanged. Its image and flavor cannot
+ * change.
  *
  * @param instance id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeInstance(
         String instance,

@@ -8,7 +8,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 
 /**
- * All of an image's content has arrived on the active master.
+ * Marks an image as fully uploaded to the active master.
  *
  * @param image id
  */

@@ -9,9 +9,9 @@ import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 
 /**
- * Takes note of a cloud.
+ * Registers an OpenStack cloud.
  *
- * @param id that it will have, for whose row its secret is sealed
+ * @param id the id to assign, for whose row its secret is sealed
  */
 public record CreateCloud(String id, String name, CloudSpec cloud) implements Command {
 

@@ -16,12 +16,12 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes an elastic cluster, and an operation that tells when its instances are healthy.
+ * Creates an elastic cluster and an operation that waits for its instances to become healthy.
  *
  * @param cluster id that it will have
  * @param operation id that the operation will have
  * @param fields of {@link ElasticForm}; what is absent has its default
- * @param secrets what its instances get beside
+ * @param secrets environment and user data
  */
 public record CreateElastic(
         String cluster,
@@ -73,7 +73,7 @@ public record CreateElastic(
         return Drafted.of(draft, new Key(Kind.OPERATION, operation), "name " + name);
     }
 
-    /** The operation that tells how far the instances of a cluster are. */
+    /** Returns the command that starts the rollout operation. */
     static StartOperation following(
             String operation, String name, String cluster, ElasticSpec spec) {
         return new StartOperation(

@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes an instance that stands alone. A worker is chosen for it a moment later.
+ * Creates a standalone instance, which is then scheduled on a worker.
  *
  * @param image id or name
  * @param flavor id or name
  * @param environment plain values by name
- * @param wish where its node may be an id or a name
- * @param userData a script, or what cloud-init is to do; empty for nothing
+ * @param wish placement constraints; the node is an id or name
+ * @param userData a script, or cloud-init configuration; empty for nothing
  */
 public record CreateInstance(
         String name,
@@ -93,7 +93,7 @@ public record CreateInstance(
                 "name %s, image %s, flavor %s".formatted(name, of.name(), size.name()));
     }
 
-    /** Two that are made at the same time must not get one address, or contradict each other. */
+    /** Keeps concurrent creations from getting the same address or conflicting constraints. */
     private Draft expecting(Moment moment, Setting setting) {
         Draft draft = moment.draft();
         if (!setting.network().isEmpty()) {
@@ -119,7 +119,7 @@ public record CreateInstance(
                 : setting.at(Addresses.of(resources, setting.network()).next(key.id()));
     }
 
-    /** Never the environment. */
+    /** Omits the environment. */
     @Override
     public String toString() {
         return "CreateInstance[" + name + "]";

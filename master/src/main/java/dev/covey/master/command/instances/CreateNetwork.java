@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Makes a private network of instances.
+ * Creates a private network for instances.
  *
- * @param range of its addresses; absent for one that nobody has
+ * @param range its addresses; absent to choose a free range
  */
 public record CreateNetwork(String name, Optional<Subnet> range) implements Command {
 

@@ -8,7 +8,9 @@ import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.Spec;
 
-/** Makes something that instances are made of: a flavor, a keypair, an image still to come. */
+/**
+ * Creates a resource that instances depend on: a flavor, a keypair, or an image awaiting upload.
+ */
 public record CreatePart(String name, Spec part) implements Command {
 
     @Override

@@ -8,31 +8,36 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 
-/** Instances that are workers of this cluster: what they run, and how each is known. */
+/**
+ * Startup scripts, labels and operation types for elastic workers: instances that join this cluster
+ * as workers.
+ */
 public final class Crew {
 
-    /** The label of a node and of its inbound that holds the id of the instance which it is. */
+    /** The label, on a node and its inbound, that holds the instance's id. */
     public static final String LABEL = "instance";
 
-    /** The operation that has an instance join and serve. */
+    /** The operation type that joins an instance and puts it into service. */
     public static final String JOINS = "elastic-worker-joins";
 
-    /** The operation that has one get no more users, or that forgets it once it is gone. */
+    /**
+     * The operation type that drains an elastic worker, or removes it once its instance is gone.
+     */
     public static final String LEAVES = "elastic-worker-leaves";
 
     /** The parameter of both with the instance's id. */
     public static final String INSTANCE = "instance";
 
-    /** Where servers of a cloud serve: each has an address, and so all ports, of its own. */
+    /** The inbound port on cloud servers, each of which has its own address. */
     public static final int PORT = 443;
 
-    /** Stands in the user data of a server for the address at which users reach it. */
+    /** Placeholder in user data for the server's public address. */
     public static final String HOST = "@COVEY_HOST@";
 
-    /** The variable with the line that joins. */
+    /** The environment variable that holds the join command. */
     static final String LINE = "COVEY_JOIN";
 
-    /** Joins once, and goes on as the node that it became. */
+    /** Joins on first start; afterwards runs the existing node. */
     static final List<String> COMMAND =
             List.of(
                     "/bin/sh",
@@ -42,7 +47,7 @@ public final class Crew {
 
     private Crew() {}
 
-    /** The user data of a server that joins by a line when it boots. */
+    /** Returns user data that runs the join command at boot. */
     static String script(String line) {
         return "#!/bin/sh\nCOVEY_HOST='%s'\n%s\n".formatted(HOST, line);
     }

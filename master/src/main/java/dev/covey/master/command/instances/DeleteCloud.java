@@ -11,10 +11,10 @@ import dev.covey.model.Type;
 import java.util.OptionalLong;
 
 /**
- * Forgets a cloud. As long as something of Covey's may be left there, it must be able to log in.
+ * Removes a cloud, unless Covey still needs its credentials for resources there.
  *
  * @param name id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteCloud(String name, OptionalLong revision) implements Command {
 

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * Deletes an elastic cluster. Its instances and load balancers follow a moment later.
  *
  * @param cluster id
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteElastic(String cluster, OptionalLong revision) implements Command {
 

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * Deletes an instance with all that is on its disk.
  *
  * @param instance id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteInstance(String instance, OptionalLong revision) implements Command {
 

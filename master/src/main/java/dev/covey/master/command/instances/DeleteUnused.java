@@ -19,11 +19,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Deletes an image or a flavor: what instances are made of stays for as long as they do.
+ * Deletes a resource such as an image or flavor, unless an instance or elastic cluster uses it.
  *
- * @param part of an instance, which holds its id
+ * @param part returns the id that an instance refers to
  * @param name id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteUnused<S extends Spec>(
         Type<S, NoStatus> type,
@@ -84,7 +84,7 @@ public record DeleteUnused<S extends Spec>(
                 .isPresent();
     }
 
-    /** What they make their instances of next. */
+    /** Returns the elastic clusters whose template uses the resource. */
     private Stream<String> clusters(Moment moment, String id) {
         return moment.resources().list(Type.CLUSTER).stream()
                 .filter(

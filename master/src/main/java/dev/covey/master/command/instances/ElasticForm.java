@@ -26,8 +26,8 @@ import java.util.OptionalInt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An elastic cluster as people write it, without its secrets. A change is a merge patch (RFC 7396)
- * of these fields, and so is a new one: of the defaults.
+ * The user-facing settings of an elastic cluster, without secrets. An update is a merge patch (RFC
+ * 7396) of these fields; a creation patches the defaults.
  *
  * @param cloud id or name of the cloud that it runs in; empty for the cluster's own workers
  * @param image id or name
@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param keypair whose key can log in to them; of the cloud if it runs there
  * @param maxSize 0 for the same as {@code minSize}
  * @param scaleBy as {@link Scale#scaleBy}
- * @param fixedSize how many there are whatever they do; 0 to go by their load
+ * @param fixedSize a fixed instance count; 0 to autoscale
  * @param dnsName see {@link ElasticSpec}
  * @param bastionImage id or name; empty for that of the others
  * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
@@ -82,11 +82,11 @@ public record ElasticForm(
         Replacing rollout,
         boolean rebalance) {
 
-    /** How instances come by something new. */
+    /** The rollout settings. */
     @MergePatch
     record Replacing(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
 
-    /** What is not said. */
+    /** The default settings. */
     static final ElasticForm DEFAULTS =
             new ElasticForm(
                     "",
@@ -125,7 +125,7 @@ public record ElasticForm(
                     new Replacing("lazy", 1, 10, 0, 0),
                     true);
 
-    /** One that is there. */
+    /** Returns the settings of an existing cluster. */
     static ElasticForm of(ElasticSpec spec) {
         InstanceSpec member = spec.member();
         return new ElasticForm(
@@ -173,7 +173,7 @@ public record ElasticForm(
                 spec.rollout().rebalance());
     }
 
-    /** The same with some fields changed. How many are new at first is said each time. */
+    /** Applies a merge patch. Setting the rollout mode resets the canary count. */
     ElasticForm merged(ObjectNode patch) {
         ObjectNode whole = Json.tree(this);
         patch.forEachEntry(
@@ -194,9 +194,9 @@ public record ElasticForm(
     }
 
     /**
-     * What it says.
+     * Converts the settings to a spec.
      *
-     * @param before what was; what its instances are made of keeps its version if it is the same
+     * @param before the previous spec, whose version is kept if the instance template is unchanged
      */
     ElasticSpec spec(
             Resources resources, ElasticSecrets.Kept secrets, Optional<ElasticSpec> before) {
@@ -280,12 +280,12 @@ public record ElasticForm(
                         bastionPort == 0 ? OptionalInt.empty() : OptionalInt.of(bastionPort)));
     }
 
-    /** Where nobody leads to them, each has ports of its own. */
+    /** VPN clusters have no load balancer, so their port is a placeholder. */
     private OptionalInt usedPort() {
         return port == 0 && !vpnRoute.isEmpty() ? OptionalInt.empty() : OptionalInt.of(port);
     }
 
-    /** How many instances it says that there are to be. */
+    /** Returns the scaling settings. */
     Scale scale() {
         return Scale.of(
                 minSize,

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Changes of what the instances of an elastic cluster get and nobody else may read. Prints none of
- * it.
+ * Changes to the secret settings of an elastic cluster's instances. {@code toString} omits them.
  *
- * @param environment plain values by name, for instances on workers; empty takes a variable away
- * @param userData a script, or what cloud-init is to do; absent if it stays, empty for none
+ * @param environment plain values by name, for instances on workers; empty removes a variable
+ * @param userData a script, or cloud-init configuration; absent if it stays, empty for none
  */
 public record ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
 
-    /** The same as the store keeps it. */
+    /** The secrets in sealed form. */
     record Kept(Map<String, Sealed> environment, Optional<Sealed> userData) {}
 
     public ElasticSecrets {
@@ -25,10 +24,10 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
     }
 
     /**
-     * What there is after the change.
+     * Returns the sealed secrets after the change.
      *
-     * @param before what instances are made of so far, if there are any
-     * @param row of the cluster, for which it is sealed
+     * @param before the current instance template, if any
+     * @param row the cluster's row, for which they are sealed
      */
     Kept after(Optional<InstanceSpec> before, String row, Seals seals) {
         Optional<Sealed> was = before.flatMap(b -> b.setting().userData());

@@ -12,7 +12,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Ordered;
 
 /**
- * Notes that somebody runs a command in an instance, before it runs.
+ * Records an event and an audit entry before a command is run in an instance.
  *
  * @param instance id or name
  * @param program what is run; never its arguments, which may be secrets
@@ -21,7 +21,7 @@ public record EnterInstance(String instance, String program) implements Command 
 
     private static final int LONGEST = 100;
 
-    /** Cuts what is no name of a program. */
+    /** Sanitizes and truncates the program name. */
     public EnterInstance {
         String plain = program.replaceAll("[^ -~]", "?");
         program = plain.substring(0, Math.min(plain.length(), LONGEST));

@@ -13,19 +13,19 @@ import dev.covey.runtime.resource.Resources;
 import java.util.List;
 
 /**
- * The ports of workers on which elastic clusters are reached. Any worker may have to lead to any
- * cluster: so each has ports of its own.
+ * Checks that an elastic cluster's listener ports are free. They must be unique, because any worker
+ * may load-balance any cluster.
  */
 public final class EntrancePorts {
 
     private EntrancePorts() {}
 
     /**
-     * Refuses ports that another cluster has, or something else on a worker that leads to this one.
+     * Rejects ports used by another cluster or on a worker that load-balances this one.
      *
      * @param cluster id
-     * @param spec what it is to be
-     * @param secure whether it is to be reached by TLS, too
+     * @param spec the desired spec
+     * @param secure whether it also serves TLS
      */
     public static void mustBeFree(
             Resources resources, String cluster, ElasticSpec spec, boolean secure) {

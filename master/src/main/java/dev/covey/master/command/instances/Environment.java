@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Variables whose values may be secrets: they are stored sealed, and a refusal repeats none. */
+/** Validates and seals an instance's environment variables. Errors never include their values. */
 final class Environment {
 
     private Environment() {}
@@ -16,7 +16,7 @@ final class Environment {
     /**
      * Variables after some were changed.
      *
-     * @param changes plain values by name; empty takes a variable away
+     * @param changes plain values by name; empty removes a variable
      * @param row that they are sealed for
      */
     static Map<String, Sealed> changed(

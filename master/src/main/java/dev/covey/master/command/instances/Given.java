@@ -9,14 +9,14 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
 /**
- * What an instance on a worker is given beside its image, as people say it.
+ * The network and keypair requested for an instance on a worker.
  *
  * @param network id or name; empty for none
  * @param keypair id or name; empty for none
  */
 public record Given(String network, String keypair, ContainerPrivileges privileges) {
 
-    /** The same by ids, still without an address. */
+    /** Resolves the names to ids; no address is assigned yet. */
     Setting setting(Resources resources, Optional<Sealed> userData) {
         return new Setting(
                 "",
@@ -28,7 +28,7 @@ public record Given(String network, String keypair, ContainerPrivileges privileg
                 Setting.CpuReporting.NONE);
     }
 
-    /** Refuses a text that is too long for clouds, and so for anybody. */
+    /** Enforces the clouds' size limit on all user data. */
     static void userData(String text) {
         int bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
         Check.that(bytes <= Setting.LONGEST_USER_DATA, "userData", "at most 48 KiB", bytes);

@@ -10,12 +10,12 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 
-/** Images that instances can be made of. */
+/** Checks on images that the instance commands share. */
 final class Images {
 
     private Images() {}
 
-    /** Refuses a name that an image has. */
+    /** Rejects an image name that is taken. */
     static void expectFree(Resources resources, String name) {
         if (resources.list(Type.IMAGE).stream().map(Resource::name).anyMatch(name::equals)) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.IMAGE, name));
@@ -23,7 +23,7 @@ final class Images {
     }
 
     /**
-     * An image of which all has arrived; any other is refused.
+     * Returns an image; throws unless it is fully uploaded.
      *
      * @param name id or name
      */

@@ -22,22 +22,22 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Starts an instance that is to join as a worker, with a join string that lets in one machine.
+ * Starts an instance that will join as a worker, with a single-use join string.
  *
  * @param instance id
  */
 public record InviteInstance(String instance, Writer writer, Seals seals) implements Command {
 
-    /** A machine may first have to be found for it, and its image to arrive there. */
+    /** Allows time for scheduling and for copying the image. */
     private static final Duration LIFE = Duration.ofHours(6);
 
-    /** Users wait for it: what makes later starts faster is left out. */
+    /** Skips the warm-up that speeds up later starts, because users are waiting. */
     private static final String QUICKLY = "export COVEY_WARM=no; ";
 
     /** Writes the line that installs Covey and joins. */
     @FunctionalInterface
     public interface Writer {
-        /** Given a join string, its id and its secret. */
+        /** Returns the command for a join string, its id and its secret. */
         String line(Resources resources, String id, JoinStringSpec string, String secret);
     }
 
@@ -51,7 +51,7 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
         return "invite";
     }
 
-    /** One that runs has its line, which it keeps for its life. */
+    /** A running instance keeps the join command it already has. */
     @Override
     public Drafted draft(Moment moment) {
         Resource<InstanceSpec, InstanceStatus> old =

@@ -5,12 +5,12 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 
-/** What only the agent of a worker can do. */
+/** Checks that an instance runs on a worker, for actions that need an agent. */
 public final class OnWorker {
 
     private OnWorker() {}
 
-    /** Refuses a server of a cloud, in which there is no agent. */
+    /** Rejects a cloud server, which has no agent. */
     public static void expect(Resource<InstanceSpec, InstanceStatus> instance) {
         if (instance.spec().isAbroad()) {
             throw Expect.conflict(

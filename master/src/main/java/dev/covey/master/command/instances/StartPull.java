@@ -10,7 +10,7 @@ import dev.covey.model.Type;
 import java.util.Map;
 
 /**
- * Asks for an image out of a registry.
+ * Starts an operation that pulls an image from a registry.
  *
  * @param id that the operation will have
  * @param image the name of the image
@@ -24,10 +24,10 @@ public record StartPull(String id, String image, String reference, String user, 
     /** The type of operation. */
     public static final String TYPE = "image-pull";
 
-    /** The parameter with what to get. */
+    /** The parameter with the image reference. */
     public static final String REFERENCE = "reference";
 
-    /** The parameter with whom the registry knows, which may be empty. */
+    /** The parameter with the registry user, which may be empty. */
     public static final String USER = "user";
 
     /** The parameter with the id of the worker, which may be empty. */
@@ -47,7 +47,7 @@ public record StartPull(String id, String image, String reference, String user, 
         reference = tagged(reference);
     }
 
-    /** Docker would get all that there ever were. */
+    /** Adds the default tag; without one Docker would pull all tags. */
     private static String tagged(String reference) {
         String last = reference.substring(reference.lastIndexOf('/') + 1);
         return last.contains(":") || last.contains("@") ? reference : reference + ":latest";

@@ -10,7 +10,7 @@ import dev.covey.model.Type;
 import java.util.Map;
 
 /**
- * Asks for an image of what is on an instance's disk.
+ * Starts an operation that creates an image from an instance's disk.
  *
  * @param id that the operation will have
  * @param instance id or name

@@ -1,4 +1,4 @@
-/** Use cases of images, flavors and instances. */
+/** Commands for instances, elastic clusters and the resources they depend on. */
 @NullMarked
 package dev.covey.master.command.instances;
 

@@ -14,7 +14,8 @@ import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.store.Row;
 
 /**
- * Knows a node by its next key, too. Refused for one that was not asked to replace its key.
+ * Accepts a node's next key alongside its current one. Rejected unless a key rotation was
+ * requested.
  *
  * @param node id
  * @param pin SHA-256 of the next public key, hex

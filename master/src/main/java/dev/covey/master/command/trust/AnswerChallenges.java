@@ -7,7 +7,7 @@ import dev.covey.master.rows.ChallengeAnswers;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Draft;
 
-/** Has all masters answer a service that tests whose a name is; no answers end that. */
+/** Publishes ACME challenge responses for all masters to serve; an empty set removes them. */
 public record AnswerChallenges(ChallengeAnswers answers) implements Command {
 
     @Override

@@ -12,7 +12,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 
 /**
- * Has a node replace its key. It goes on with the one that it has until the new one is certified.
+ * Asks a node to rotate its key. It uses the current key until the new one is certified.
  *
  * @param node id
  */

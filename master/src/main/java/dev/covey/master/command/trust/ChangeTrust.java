@@ -12,10 +12,10 @@ import dev.covey.model.Resource;
 import java.util.Optional;
 
 /**
- * Says which authorities the cluster believes.
+ * Sets the CAs that the cluster trusts.
  *
- * @param before what was chosen when this was decided; anything else since refuses it
- * @param detail for the audit
+ * @param before the expected current value; the command is rejected if it differs
+ * @param detail for the audit log
  */
 public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, String detail)
         implements Command {

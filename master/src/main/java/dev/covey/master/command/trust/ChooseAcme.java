@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Says which service the masters' public certificate comes from.
+ * Sets or clears the ACME service that issues the masters' public certificate.
  *
  * @param settings empty for none: masters show the cluster's own again
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChooseAcme(Optional<AcmeSettings> settings, OptionalLong revision)
         implements Command {

@@ -6,7 +6,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 
-/** Finds the cluster that these masters are of, among those that are only shown here. */
+/** Finds this cluster's own resource among the linked and elastic clusters. */
 final class Own {
 
     private Own() {}

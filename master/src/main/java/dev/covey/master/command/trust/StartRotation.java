@@ -17,14 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks for new keys and certificates of nodes, or for a new authority. One at a time: each waits
- * for all nodes.
+ * Starts a rotation of node keys and certificates, or of the CA. Only one runs at a time.
  *
- * @param id that the operation will have
- * @param type of the operation
- * @param node id or name of the only one; empty for all
- * @param from SHA-256 of the authority that issues now, hex: what is found in its place later is
- *     what was asked for
+ * @param id the new operation's id
+ * @param type the operation type
+ * @param node id or name of a single node; empty for all
+ * @param from hex SHA-256 of the current CA, used to detect that it has been replaced
  */
 public record StartRotation(String id, String type, Optional<String> node, String from)
         implements Command {

@@ -10,7 +10,9 @@ import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 
-/** Has all masters show a certificate to everybody; refused if nobody wants one any more. */
+/**
+ * Stores the public certificate that all masters serve. Rejected if ACME was disabled meanwhile.
+ */
 public record TakeCertificate(PublicCertificate certificate) implements Command {
 
     @Override

@@ -16,7 +16,7 @@ import dev.covey.runtime.store.View;
 import java.util.Optional;
 
 /**
- * Knows a node by its next key only, once it shows that one.
+ * Completes a node's key rotation: once it presents its next key, only that key is accepted.
  *
  * @param node id
  */

@@ -1,4 +1,4 @@
-/** Whom the cluster believes: its authorities, and the keys by which it knows its nodes. */
+/** Commands that change the cluster's CAs, node keys and public certificates. */
 @NullMarked
 package dev.covey.master.command.trust;
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * Changes an inbound; its worker stays the same.
  *
  * @param inbound id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeInbound(String inbound, OptionalLong revision, InboundInput input)
         implements Command {

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Changes a route; what is absent stays.
+ * Changes a route; absent fields are unchanged.
  *
  * @param route id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeRoute(
         String route,

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * Changes a user.
  *
  * @param user id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record ChangeUser(String user, OptionalLong revision, UserInput input) implements Command {
 

@@ -20,7 +20,7 @@ import dev.covey.runtime.resource.Draft;
 import java.util.List;
 
 /**
- * Makes an inbound on a worker.
+ * Creates an inbound on a worker.
  *
  * @param node id or name
  */

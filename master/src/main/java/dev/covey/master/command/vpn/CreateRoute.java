@@ -9,7 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Meta;
 import dev.covey.model.RouteSpec;
 
-/** Makes a route without inbounds. */
+/** Creates a route without inbounds. */
 public record CreateRoute(String name, RouteSpec.Algorithm algorithm) implements Command {
 
     @Override

@@ -18,17 +18,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a user with a number, a credential and a subscription. */
+/** Creates a user with a number, a credential and a subscription. */
 public record CreateUser(UserInput input, Seals seals) implements Command {
 
     private static final String LAST_NUMBER = "x/number/user";
 
-    /** More than any cluster makes users between two backups. */
+    /** More than the number of users any cluster creates between two backups. */
     private static final long LEAP = 1_000_000;
 
     /**
-     * Passes over numbers that may have been given out after what a new epoch begins with: workers
-     * may still bring traffic of users whom nobody remembers, and no other is to pay for it.
+     * Skips user numbers that may have been assigned after the restored state. Workers may still
+     * report traffic for them, which must not be charged to new users.
      */
     public static void leap(View view, Draft draft) {
         draft.put(LAST_NUMBER, Json.utf8(Long.toString(last(view) + LEAP)));

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * Deletes an inbound.
  *
  * @param inbound id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteInbound(String inbound, OptionalLong revision) implements Command {
 

@@ -23,7 +23,7 @@ import java.util.OptionalLong;
  * may use this route only keep that restriction, so they get nothing rather than everything.
  *
  * @param route id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteRoute(String route, OptionalLong revision) implements Command {
 
@@ -60,7 +60,7 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
         return Drafted.of(draft, old.key(), detail);
     }
 
-    /** Its next instances would have nowhere to carry their inbounds. */
+    /** Rejects deleting a route that an elastic cluster needs for new inbounds. */
     private static void mustBeUnneeded(
             Resources resources, Resource<RouteSpec, RouteStatus> route) {
         resources.list(Type.CLUSTER).stream()

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * Deletes a user; its number is not given out again.
  *
  * @param user id or name
- * @param revision that the caller has read, if it says
+ * @param revision the expected revision, if any
  */
 public record DeleteUser(String user, OptionalLong revision) implements Command {
 

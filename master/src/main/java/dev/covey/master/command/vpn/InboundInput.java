@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be said of an inbound; what is absent stays as it is, or as a new inbound has it.
+ * Requested settings of an inbound; absent fields keep their current or default value.
  *
  * @param masquerade {@code HOST} or {@code HOST:PORT}
  * @param route id or name; empty for none

@@ -14,7 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which ports of a node are taken by what Covey knows of; what else runs there only the node knows.
+ * Tracks the ports that Covey uses on a node, to find free ones. It does not know about other
+ * programs.
  */
 public final class PortPlan {
 

@@ -5,7 +5,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
 
-/** What is referred to must still exist when the reference is written. */
+/** Adds transaction conditions that a referenced resource still exists at commit. */
 final class References {
 
     private References() {}

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be said of a user; what is absent stays as it is, or as a new user has it.
+ * Requested settings of a VPN user; absent fields keep their current or default value.
  *
  * @param dataLimitBytes 0 for unlimited
  * @param expiresAt cluster time
- * @param neverExpires true takes the expiry away
+ * @param neverExpires true removes the expiry
  * @param routes ids or names; empty for all
  */
 public record UserInput(
@@ -35,7 +35,7 @@ public record UserInput(
                                 .toList());
     }
 
-    /** The expiry given one that was. */
+    /** Returns the new expiry, given the current one. */
     Optional<Instant> expiry(Optional<Instant> before) {
         return neverExpires ? Optional.empty() : expiresAt.or(() -> before);
     }

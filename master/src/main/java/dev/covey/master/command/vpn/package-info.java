@@ -1,4 +1,4 @@
-/** Use cases of the VPN: users, routes and inbounds. */
+/** Commands for the VPN: users, routes and inbounds. */
 @NullMarked
 package dev.covey.master.command.vpn;
 

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What became of the last operation of some kind, and when there may be another.
+ * The outcome of a recurring operation's latest run, and when the next may start.
  *
- * @param newest the newest of them
+ * @param newest the latest matching operation
  */
 public record Attempts(Optional<Resource<OperationSpec, OperationStatus>> newest) {
 
-    /** Those of some operations. */
+    /** Returns the history of the matching operations. */
     public static Attempts of(
             Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
         return new Attempts(
@@ -53,10 +53,10 @@ public record Attempts(Optional<Resource<OperationSpec, OperationStatus>> newest
     }
 
     /**
-     * When the next one is to begin, which may be past; empty while one is under way.
+     * Returns when the next run starts, possibly in the past; empty while one is running.
      *
-     * @param since when it was last asked for: what failed before does not count
-     * @param due when it would be if nothing had failed
+     * @param since when it was last requested; earlier failures are ignored
+     * @param due the start time if nothing had failed
      * @param pause between attempts
      */
     public Optional<Instant> next(Instant since, Instant due, Duration pause) {

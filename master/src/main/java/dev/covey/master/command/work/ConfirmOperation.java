@@ -14,8 +14,8 @@ import dev.covey.model.Type;
 import dev.covey.pki.Digest;
 
 /**
- * Gives the code of an operation. A wrong one is done, too: it costs a try. Whether it was right
- * shows in the operation.
+ * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the
+ * operation shows the result.
  *
  * @param operation id or name
  */
@@ -52,7 +52,7 @@ public record ConfirmOperation(String operation, String code, Seals seals) imple
                 right ? "code given" : "wrong code");
     }
 
-    /** Never the code. */
+    /** Omits the code. */
     @Override
     public String toString() {
         return "ConfirmOperation[" + operation + "]";

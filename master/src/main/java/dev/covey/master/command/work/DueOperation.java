@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * An operation that nobody asks for, because its time has come.
+ * An operation that a controller starts on a schedule.
  *
- * @param subject what it is about, for people
+ * @param subject a human-readable target
  * @param parameters never a secret
  */
 public record DueOperation(String type, String subject, Map<String, String> parameters) {
@@ -22,9 +22,10 @@ public record DueOperation(String type, String subject, Map<String, String> para
     }
 
     /**
-     * Has it begin. Others come and go meanwhile, unasserted: it has an id that can be made once.
+     * Plans the operation's creation. Its id is deterministic, so it starts only once without
+     * conditions on other operations.
      *
-     * @param cause from which the id follows; another cause begins another operation
+     * @param cause determines the id
      */
     public Draft begin(Situation situation, String cause) {
         byte[] all = (type + " " + cause).getBytes(StandardCharsets.UTF_8);

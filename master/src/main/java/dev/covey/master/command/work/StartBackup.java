@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks for a backup now.
+ * Starts a backup operation.
  *
- * @param id that the operation will have
- * @param elsewhere another place than the usual one
+ * @param id the new operation's id
+ * @param elsewhere overrides the configured destination
  */
 public record StartBackup(String id, Optional<String> elsewhere) implements Command {
 

@@ -10,11 +10,11 @@ import dev.covey.model.OperationSpec;
 import java.util.Map;
 
 /**
- * Asks for a long job.
+ * Starts a long-running operation.
  *
- * @param id that it will have
+ * @param id the id to assign
  * @param type such as {@code node-connect}
- * @param subject what it is about, for people
+ * @param subject a human-readable target
  * @param parameters never a secret
  */
 public record StartOperation(String id, String type, String subject, Map<String, String> parameters)

@@ -23,8 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Asks for the management to move from the active master to a worker, which becomes a master in its
- * stead. Begins when its code is given.
+ * Starts an operation that replaces the active master with a worker, once its code is confirmed.
  *
  * @param id that the operation will have
  * @param node id or name of the worker
@@ -32,7 +31,7 @@ import java.util.Optional;
  */
 public record StartSwap(String id, String node, String from, Seals seals) implements Command {
 
-    /** How long the code may be given. */
+    /** How long the confirmation code is valid. */
     public static final Duration CODE_LIVES = Duration.ofMinutes(10);
 
     private static final String DIGITS = "0123456789";

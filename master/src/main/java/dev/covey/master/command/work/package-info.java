@@ -1,7 +1,4 @@
-/**
- * Use cases of long work: operations that are asked for, tried again or cancelled, and what became
- * of earlier ones.
- */
+/** Commands that start, confirm, retry and cancel long-running operations. */
 @NullMarked
 package dev.covey.master.command.work;
 

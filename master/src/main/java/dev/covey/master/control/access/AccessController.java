@@ -26,11 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Writes the status of each user. Its keys are user ids. */
+/** Enforces users' data limits and expiry dates by writing their status. Its keys are user ids. */
 public final class AccessController implements Controller {
     private static final String USER = Key.specPrefix(Kind.USER);
 
-    /** Ids of users with a limit, to find whom a counter is about; only decides who is woken. */
+    /** Maps counter numbers to ids of users with a limit. Only used to trigger reconciliation. */
     private final Map<Long, String> limited = new ConcurrentHashMap<>();
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Who may use the service: disabled by an administrator, over the limit, past the expiry date by
- * cluster time, or active. Dispatch takes those who are not active from every node.
+ * Decides whether each VPN user is active, disabled, over the data limit or expired (by cluster
+ * time). The dispatcher removes inactive users from every node.
  */
 @NullMarked
 package dev.covey.master.control.access;

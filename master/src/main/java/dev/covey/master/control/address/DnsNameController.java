@@ -34,16 +34,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps the addresses of the cluster's name to those of the masters that are ready. All of them,
- * not the active one: each serves everything, and clients that know several need not wait for a
- * record to time out when one is lost. The names of elastic clusters are below it, and lead to the
- * workers that serve them. Its keys are those of the rows of names.
+ * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each
+ * serves everything, and clients that know several need not wait for a record to time out when one
+ * is lost. The names of elastic clusters are below it, and lead to the workers that serve them. Its
+ * keys are those of the rows of names.
  */
 public final class DnsNameController implements Controller {
 
     static final Duration AGAIN = Duration.ofSeconds(30);
 
-    /** A name, and what it is to lead to. */
+    /** A DNS name and its desired addresses. */
     private record Goal(DnsName name, List<String> addresses) {}
 
     @Override
@@ -101,7 +101,7 @@ public final class DnsNameController implements Controller {
                 .orElseGet(() -> begin(key, goal.get(), row, situation));
     }
 
-    /** Nothing if there is no such name, and the server knows. */
+    /** Returns the desired record; empty if there is nothing to publish or remove. */
     private static Optional<Goal> goal(
             String key, DnsName own, Resources resources, Optional<PublishedName> row) {
         Optional<DnsName> name = name(key, own, resources);
@@ -111,7 +111,7 @@ public final class DnsNameController implements Controller {
                     .map(gone -> new Goal(gone, List.of()));
         }
         List<String> ready = addresses(key, resources);
-        // A name that leads nowhere helps nobody: while nobody is ready it stays.
+        // Keep the old addresses while no node is ready; an empty record helps nobody.
         List<String> kept =
                 row.filter(told -> isOf(told, name.get()))
                         .map(PublishedName::addresses)
@@ -162,7 +162,7 @@ public final class DnsNameController implements Controller {
         return status.state() == NodeStatus.State.READY;
     }
 
-    /** What users dial, or else other nodes; a name in place of an address cannot be published. */
+    /** Returns the node's public IP address, or else its link's. Host names cannot be published. */
     private static Optional<String> address(NodeSpec node) {
         return Stream.of(node.publicAddress(), node.address())
                 .filter(host -> host.contains(":") || host.matches("[0-9]+(\\.[0-9]+){3}"))
@@ -204,7 +204,7 @@ public final class DnsNameController implements Controller {
         return Plan.NOTHING.with(publish(key, told));
     }
 
-    /** Told once for all updates that fail in a row for the same reason. */
+    /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static Plan failed(String key, PublishedName told, String why, Situation situation) {
         Draft draft = situation.draft().put(key, Json.bytes(told.failed(why)));
         if (!told.problem().equals(why)) {

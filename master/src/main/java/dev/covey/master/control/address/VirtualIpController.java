@@ -23,14 +23,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Has the active master's machine hold the virtual IP, if there is to be one. */
+/** Assigns the cluster's virtual IP to the active master. */
 public final class VirtualIpController implements Controller {
 
     static final Duration AGAIN = Duration.ofSeconds(10);
 
     private final String self;
 
-    /** On a node, which is the active master whenever this runs. */
+    /** Creates the controller for the active master {@code self}. */
     public VirtualIpController(String self) {
         this.self = self;
     }
@@ -89,7 +89,7 @@ public final class VirtualIpController implements Controller {
         return write(next, situation, "this machine is to hold " + ip.address()).with(hold(next));
     }
 
-    /** Another machine had it last, or this one had not outwaited another when it ended. */
+    /** Returns whether another machine held the address last, or its lease may not have expired. */
     private boolean mayBeElsewhere(HeldAddress last) {
         return !last.node().equals(self) || (last.waits() && !last.held());
     }
@@ -97,7 +97,7 @@ public final class VirtualIpController implements Controller {
     private static Plan goOn(HeldAddress held, Situation situation) {
         for (News news : situation.news().reversed()) {
             if (!news.effect().equals(hold(held))) {
-                continue; // of an address, or an attempt, that is over
+                continue; // stale update for an earlier address or attempt
             }
             return switch (news) {
                 case News.Progress _ -> taken(held, situation);
@@ -114,7 +114,7 @@ public final class VirtualIpController implements Controller {
                 : write(held.taken(), situation, "this machine holds the virtual IP");
     }
 
-    /** Told once for all attempts that fail in a row for the same reason. */
+    /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static Plan failed(HeldAddress held, String why, Situation situation) {
         HeldAddress next = held.failed(why);
         Draft draft = situation.draft().put(HeldAddress.ROW, Json.bytes(next));

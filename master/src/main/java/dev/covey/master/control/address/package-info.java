@@ -1,6 +1,6 @@
 /**
- * What leads to the cluster whichever master is active: the machine of the active master is to hold
- * the virtual IP, and a DNS server is to know the masters that are there.
+ * Maintains the cluster's stable addresses: the virtual IP on the active master and the DNS records
+ * of the ready masters.
  */
 @NullMarked
 package dev.covey.master.control.address;

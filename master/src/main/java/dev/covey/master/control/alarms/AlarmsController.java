@@ -30,20 +30,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Mails alarms to the administrators while mail is set up. Its one key stands for all of them. What
- * happened before mail was set up is not mailed.
+ * Emails alarms to the administrators. Alarms raised before mail was configured are skipped. Uses a
+ * single key.
  */
 public final class AlarmsController implements Controller {
-    /** So long after the first alarm, others that have the same cause are there, too. */
+    /** Delay after the first alarm, so that related alarms share an email. */
     static final Duration GATHERED = Duration.ofSeconds(10);
 
-    /** Events that are younger may still get others before them. */
+    /** Minimum event age; newer events may still be committed out of order. */
     private static final Duration SETTLED = Duration.ofSeconds(2);
 
-    /** More than are kept. */
+    /** Read limit, larger than the number of retained events. */
     private static final int MOST_EVENTS = 4_000;
 
-    /** Between two letters. */
+    /** Minimum interval between emails. */
     static final Duration REST = Duration.ofMinutes(15);
 
     static final Duration AGAIN_AFTER_FAILURE = Duration.ofMinutes(5);
@@ -93,7 +93,7 @@ public final class AlarmsController implements Controller {
                 .orElseGet(() -> write(begun(situation), situation, "alarms are mailed"));
     }
 
-    /** From the newest event there is. */
+    /** Returns a cursor positioned at the newest event. */
     private static Round begun(Situation situation) {
         List<Row> events = situation.glance().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
@@ -147,7 +147,7 @@ public final class AlarmsController implements Controller {
                         .with(letter);
     }
 
-    /** Told once for all letters that fail in a row. */
+    /** Records a failure. Consecutive failures emit one event. */
     private static Plan failed(Round round, String why, Situation situation) {
         Draft draft = situation.draft();
         draft.put(ROW, Json.bytes(round.failed(situation.time().plus(AGAIN_AFTER_FAILURE))));
@@ -162,7 +162,7 @@ public final class AlarmsController implements Controller {
         return Plan.of(situation.draft().put(ROW, Json.bytes(round)), why);
     }
 
-    /** Those that were not mailed, oldest first; of a letter under way, only its own. */
+    /** Returns unsent alarms, oldest first; while an email is in flight, only those in it. */
     private static List<Resource<EventSpec, NoStatus>> alarms(Round round, Situation situation) {
         Resources resources = new Resources(situation.glance());
         return situation.glance().list(EVENTS, round.mailed(), MOST_EVENTS).stream()

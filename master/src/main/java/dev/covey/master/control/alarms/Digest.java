@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Makes one letter of many alarms. */
+/** Combines alarms into one email. */
 final class Digest {
     private static final int MOST_LINES = 50;
 
     private Digest() {}
 
-    /** What happened, and how the cluster is now. */
+    /** Returns an email listing the alarms and the current cluster status. */
     static Letter of(
             List<Resource<EventSpec, NoStatus>> alarms,
             Resource<OwnClusterSpec, ClusterStatus> cluster) {

@@ -3,7 +3,8 @@ package dev.covey.master.control.alarms;
 import java.time.Instant;
 
 /**
- * The row that tells which alarms were mailed. Written before a letter is sent, and after.
+ * The stored position up to which alarms have been emailed. Written before a letter is sent, and
+ * after.
  *
  * @param mailed the key of the last event that was, or need not be
  * @param sending the key of the last event in the letter that is under way; empty for none

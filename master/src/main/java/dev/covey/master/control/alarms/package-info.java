@@ -1,7 +1,4 @@
-/**
- * Alarms by mail: events of the highest severity, gathered, so that a storm of them is one letter,
- * and the next one comes after a pause.
- */
+/** Emails alarms (events of the highest severity) to administrators, batched and rate-limited. */
 @NullMarked
 package dev.covey.master.control.alarms;
 

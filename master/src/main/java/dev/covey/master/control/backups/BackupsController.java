@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Its one key stands for the cluster. */
+/** Starts scheduled backups when they are due. */
 public final class BackupsController implements Controller {
 
     private static final String SELF = "self";

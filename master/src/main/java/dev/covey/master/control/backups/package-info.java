@@ -1,4 +1,4 @@
-/** Begins a backup when one is due. How it is made is the operation's matter. */
+/** Starts scheduled backup operations. */
 @NullMarked
 package dev.covey.master.control.backups;
 

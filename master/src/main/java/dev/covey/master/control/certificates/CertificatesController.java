@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Warns of certificates that expire soon. Its keys are node ids. What a node that is away held is
- * nothing to worry about: it gets a new one when it returns.
+ * Warns of certificates that expire soon. Keyed by node id. Offline nodes are ignored, because they
+ * get a new certificate when they return.
  */
 public final class CertificatesController implements Controller {
 

@@ -47,7 +47,7 @@ public final class DomainsController implements Controller {
         return view.ids(Kind.DOMAIN);
     }
 
-    /** There are few of them. */
+    /** Requeues all domains, since there are few. */
     @Override
     public Collection<String> touched(RowChange change, View view) {
         return keys(view);

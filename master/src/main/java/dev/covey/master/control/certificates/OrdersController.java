@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Orders the masters' public certificate when it is due, and when masters get other names. Its one
- * key stands for the cluster.
+ * Orders the masters' public certificate when it is due or their DNS names change. Uses a single
+ * key.
  */
 public final class OrdersController implements Controller {
 

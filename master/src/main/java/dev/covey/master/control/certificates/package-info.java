@@ -1,4 +1,4 @@
-/** Says in time which certificates come to their end without being renewed. */
+/** Starts ACME orders when they are due and warns of expiring certificates. */
 @NullMarked
 package dev.covey.master.control.certificates;
 

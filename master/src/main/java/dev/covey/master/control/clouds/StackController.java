@@ -30,8 +30,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Keeps the stacks of elastic clusters that run in a cloud, and says how they are, as an agent does
- * for a worker. Each cluster has a key of its own, and keeps it until nothing of it is left there.
+ * Reconciles the Heat stacks of elastic clusters in OpenStack and records their state. Each cluster
+ * has a key of its own, and keeps it until nothing of it is left there.
  */
 public final class StackController implements Controller {
 
@@ -64,7 +64,7 @@ public final class StackController implements Controller {
         return keys;
     }
 
-    /** There are few of them, and a look costs the cloud little. */
+    /** Requeues all stacks, since there are few and checking one is cheap. */
     @Override
     public Collection<String> touched(RowChange change, View view) {
         return keys(view);
@@ -139,7 +139,7 @@ public final class StackController implements Controller {
         return put(cluster, Json.read(Json.utf8(result), ObservedStack.class), situation);
     }
 
-    /** While the cloud does not answer, its servers are taken to be as they were. */
+    /** Records a cloud error and keeps the servers' last known state. */
     private static Plan trouble(String cluster, String code, String why, Situation situation) {
         if (code.equals(Scope.UNCONFIRMED)) {
             return Plan.NOTHING;

@@ -1,6 +1,6 @@
 package dev.covey.master.control.clouds;
 
-/** What a stack is called: as its cluster, as far as Heat takes such names. */
+/** Derives a valid Heat stack name from a cluster's name. */
 final class StackName {
 
     private static final int LONGEST = 63;
@@ -8,7 +8,7 @@ final class StackName {
 
     private StackName() {}
 
-    /** The name for a cluster, which it keeps when the cluster is renamed. */
+    /** Returns the name for a new stack. Renaming the cluster later does not change it. */
     static String of(String cluster, String id) {
         if (cluster.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
             return cluster;

@@ -1,4 +1,4 @@
-/** Has the clouds hold what elastic clusters need there. */
+/** Reconciles the OpenStack resources of elastic clusters. */
 @NullMarked
 package dev.covey.master.control.clouds;
 

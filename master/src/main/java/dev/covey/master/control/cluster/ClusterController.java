@@ -32,14 +32,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Writes the status of this cluster. Its one key stands for the cluster. */
+/** Computes this cluster's overall state and warnings. Uses a single key. */
 public final class ClusterController implements Controller {
     private static final String SELF = "self";
     private static final Duration OFTEN = Duration.ofSeconds(5);
 
     private final Health health;
 
-    /** Judges by what the active master knows of itself. */
+    /** Creates the controller with the active master's quorum and clock state. */
     public ClusterController(Health health) {
         this.health = health;
     }
@@ -85,7 +85,7 @@ public final class ClusterController implements Controller {
     private Plan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
         List<Resource<NodeSpec, NodeStatus>> nodes = situation.resources().list(Type.NODE);
         List<String> warnings = new ArrayList<>(Warnings.of(nodes, health, cluster.status()));
-        // Operations come and go all the time: what they say need not hold to the end.
+        // Operations change constantly, so read them without adding commit conditions.
         Resources glance = new Resources(situation.glance());
         warnings.addAll(Warnings.of(SaveRecord.of(glance), situation.time()));
         warnings.addAll(Warnings.of(OrderRecord.of(glance)));

@@ -4,11 +4,14 @@ import dev.covey.runtime.clustertime.Jump;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.Optional;
 
-/** What is known of the active master beside the store. Safe for use by many threads. */
+/**
+ * Health information about the active master that is not in the store. Safe for use by many
+ * threads.
+ */
 public interface Health {
-    /** The group of masters. */
+    /** Returns the current state of the Raft group. */
     QuorumView quorum();
 
-    /** The step of the active master's clock that cluster time does not follow. */
+    /** Returns the jump of the active master's clock that cluster time is ignoring, if any. */
     Optional<Jump> jump();
 }

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What an administrator should know of a cluster that works. */
+/** Collects the warnings in the cluster's status. */
 final class Warnings {
     private static final String CLOCK = "The active master's clock ";
 
-    /** All of them; those that were there before keep their words. */
+    /** Returns the clock and quorum warnings. An existing clock warning keeps its text. */
     static List<String> of(
             List<Resource<NodeSpec, NodeStatus>> nodes,
             Health health,
@@ -63,7 +63,9 @@ final class Warnings {
         return warning.startsWith(CLOCK);
     }
 
-    /** What is wrong with saving the cluster. Each keeps its words until something changes. */
+    /**
+     * Returns warnings about failed or overdue backups, worded the same until the cause changes.
+     */
     static List<String> of(SaveRecord saved, Instant now) {
         List<String> warnings = new ArrayList<>();
         saved.failure().ifPresent(why -> warnings.add("The last backup failed. " + why));
@@ -76,7 +78,7 @@ final class Warnings {
         return warnings;
     }
 
-    /** What is wrong with the certificate that masters show to everybody. */
+    /** Returns a warning if the last public certificate order failed. */
     static List<String> of(OrderRecord orders) {
         return orders.settings().flatMap(_ -> orders.attempts().failure()).stream()
                 .map(why -> "The last order of a public certificate failed. " + why)
@@ -94,7 +96,7 @@ final class Warnings {
                                 + ": cluster time ignores it until it is corrected or confirmed.");
     }
 
-    /** By the states of the nodes: what the group itself sees may change with each heartbeat. */
+    /** Computes fault tolerance from node states, which flap less than Raft's own view. */
     private static Tolerance tolerance(
             List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
         Map<String, Resource<NodeSpec, NodeStatus>> byId =

@@ -1,4 +1,4 @@
-/** How the cluster as a whole is, and what an administrator should know of it. */
+/** Computes the cluster's overall state and the warnings shown to administrators. */
 @NullMarked
 package dev.covey.master.control.cluster;
 

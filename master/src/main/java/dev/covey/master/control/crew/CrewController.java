@@ -30,7 +30,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Begins what brings workers in and out that are instances. Its keys are ids of instances. */
+/**
+ * Starts the operations that join and remove the workers of elastic VPN clusters. Its keys are ids
+ * of instances.
+ */
 public final class CrewController implements Controller {
 
     private static final Duration AGAIN = Duration.ofMinutes(1);
@@ -81,7 +84,7 @@ public final class CrewController implements Controller {
                 .isPresent();
     }
 
-    /** Most clusters have none. */
+    /** Requeues all elastic workers; most clusters have none. */
     @Override
     public Collection<String> touched(RowChange change, View view) {
         return keys(view);
@@ -112,7 +115,7 @@ public final class CrewController implements Controller {
                 .isPresent();
     }
 
-    /** One after the other; what failed a moment ago waits. */
+    /** Starts an operation unless one is running or has failed recently. */
     private static Plan order(
             String type, String subject, String instance, Resources now, Situation situation) {
         Attempts attempts =

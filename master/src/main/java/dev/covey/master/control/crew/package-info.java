@@ -1,4 +1,4 @@
-/** Has instances of elastic VPN clusters join as workers, and leave without cutting users off. */
+/** Joins instances of elastic VPN clusters as workers, and drains them before they leave. */
 @NullMarked
 package dev.covey.master.control.crew;
 

@@ -17,10 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses the workers that lead connections to an elastic cluster. */
+/** Chooses the workers that run an elastic cluster's load balancers. */
 final class Balancers {
 
-    /** So that one may be lost. */
+    /** Two load balancers tolerate the loss of one. */
     private static final int HOW_MANY = 2;
 
     private final Resources now;

@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Makes and deletes the instances and load balancers of elastic clusters. Each cluster has a key of
- * its own, and keeps it until all that belonged to it is gone.
+ * Creates and deletes the instances and load balancers of elastic clusters. Keyed by cluster id; a
+ * key remains until all owned resources are deleted.
  */
 public final class ElasticController implements Controller {
 
@@ -44,7 +44,7 @@ public final class ElasticController implements Controller {
 
     private final Loads loads;
 
-    /** Judges by how busy instances are. */
+    /** Creates a controller that scales on the given load metrics. */
     public ElasticController(Loads loads) {
         this.loads = loads;
     }
@@ -92,7 +92,7 @@ public final class ElasticController implements Controller {
         return keys;
     }
 
-    /** They take workers and ports from each other, so any change may matter to all. */
+    /** Elastic clusters compete for workers and ports, so most changes requeue all of them. */
     @Override
     public Collection<String> touched(RowChange change, View view) {
         return change.key().startsWith(Key.specPrefix(Kind.CLUSTER))
@@ -104,7 +104,7 @@ public final class ElasticController implements Controller {
     public Plan reconcile(String key, Situation situation) {
         Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
                 situation.resources().get(Type.CLUSTER, key);
-        // Each change asserts its own row: what others do meanwhile does not matter.
+        // Each write has a condition on its own row, so reads need no conditions.
         Resources now = new Resources(situation.glance());
         Belongings all = Belongings.of(now, key);
         if (cluster.isEmpty() || cluster.get().spec().elastic().isEmpty()) {
@@ -117,7 +117,7 @@ public final class ElasticController implements Controller {
                 .lookingAgain(LOOK);
     }
 
-    /** The cluster was deleted: so is what belonged to it. */
+    /** Deletes the resources of a deleted cluster. */
     private static Plan windUp(String key, Belongings all, Situation situation) {
         Draft draft = situation.draft();
         all.balancers().forEach(draft::delete);
@@ -134,10 +134,10 @@ public final class ElasticController implements Controller {
     }
 
     /**
-     * What there is of a cluster.
+     * The resources that an elastic cluster owns.
      *
-     * @param instances of all clusters, and guests
-     * @param members those of the cluster that do its work
+     * @param instances all instances, whatever their owner
+     * @param members this cluster's instances, without bastions
      */
     record Belongings(
             List<Resource<InstanceSpec, InstanceStatus>> instances,

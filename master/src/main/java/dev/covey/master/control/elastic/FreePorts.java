@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The ports by which workers lead to instances of elastic clusters. No two instances have the same,
+ * Allocates the worker ports that forward to elastic instances. No two instances have the same,
  * whichever worker they are on, so that any worker can take any of them.
  */
 final class FreePorts {
@@ -38,10 +38,10 @@ final class FreePorts {
     }
 
     /**
-     * One that nobody has; it is taken now. Workers have the container of an instance that is gone
-     * for some seconds more, and with it its port: so the search begins elsewhere each time.
+     * Reserves a free port. The search starts at a different port for each instance, because a
+     * deleted instance's container holds its port for a few more seconds.
      *
-     * @param instance id of who gets it
+     * @param instance id of the instance that gets the port
      */
     int next(String instance) {
         int all = LAST - FIRST + 1;

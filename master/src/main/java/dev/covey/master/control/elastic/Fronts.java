@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Brings the load balancers of a cluster to its instances as they are. */
+/** Plans the changes that keep a cluster's load balancers in line with its instances. */
 record Fronts(
         Resource<ClusterSpec, ClusterStatus> cluster,
         Resources now,
@@ -35,10 +35,10 @@ record Fronts(
         Draft draft) {
 
     /**
-     * Has the right workers lead to the right instances; returns whether there are any.
+     * Creates, updates and deletes load balancers; returns whether any remain.
      *
-     * @param leaving ids of instances that get no new connections
-     * @param gone ids of those that are deleted now
+     * @param leaving ids of draining instances
+     * @param gone ids of instances being deleted
      */
     boolean settle(Entrance entrance, Set<String> leaving, Set<String> gone) {
         List<Member> members =
@@ -83,7 +83,7 @@ record Fronts(
         return reached;
     }
 
-    /** Those with a certificate: the others cannot be served by TLS yet. */
+    /** Returns the domains that have a certificate and can be served over TLS. */
     private List<Shown> domains() {
         return now.list(Type.DOMAIN).stream()
                 .filter(domain -> domain.spec().cluster().equals(cluster.id()))

@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the bastion of a cluster on workers as it should be. A cloud has its own. */
+/**
+ * Plans the creation and removal of an elastic cluster's bastion on workers. A cloud has its own.
+ */
 record Gate(
         Resource<ClusterSpec, ClusterStatus> cluster,
         Belongings all,
@@ -34,7 +36,7 @@ record Gate(
 
     private static final int LONGEST_BASE = 50;
 
-    /** Any image with OpenSSH's server does: what it lacks to begin with is made. */
+    /** Works with any image that has sshd: creates its run directory and host keys first. */
     private static final List<String> COMMAND =
             List.of(
                     "/bin/sh",

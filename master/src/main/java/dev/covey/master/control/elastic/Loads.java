@@ -4,22 +4,25 @@ import dev.covey.model.Scale;
 import java.time.Instant;
 import java.util.List;
 
-/** How much instances have to do. Never in the store: a new active master starts with nothing. */
+/**
+ * Supplies instance load metrics to the autoscaler. Never in the store: a new active master starts
+ * with nothing.
+ */
 public interface Loads {
 
     /**
-     * What was measured of one instance at one moment.
+     * One load sample of one instance.
      *
      * @param at cluster time
-     * @param amount in the unit of the measure; of processors a share, 0-1
+     * @param amount in the metric's unit; for CPU, a fraction from 0 to 1
      */
     record Point(Instant at, double amount) {}
 
     /**
-     * At most the last ten minutes, oldest first.
+     * Returns up to ten minutes of samples, oldest first.
      *
-     * @param place who says so: a node or a cloud
-     * @param instance id; empty for the whole node
+     * @param place the node or cloud that reported them
+     * @param instance the instance's id; empty for the whole node
      */
     List<Point> of(String place, String instance, Scale.Measure measure);
 

@@ -41,7 +41,7 @@ record Member(
         return seen.presence() == Presence.ANSWERING;
     }
 
-    /** Whether it has been as it is for so long. */
+    /** Returns whether the instance has been in this state for at least {@code time}. */
     boolean isSo(Presence presence, Duration time, Instant now) {
         return seen.presence() == presence && !now.isBefore(seen.since().plus(time));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a cluster is, in a sentence.
+ * Builds the state and status message of an elastic cluster.
  *
  * @param size how many instances are wanted
  * @param version that they are to have
@@ -28,13 +28,13 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
                         .count();
     }
 
-    /** All that are wanted answer and are of the version that they are to have. */
+    /** Returns whether the desired number of instances are healthy and none is outdated. */
     boolean isDone() {
         return renewed() >= size
                 && members.stream().filter(Member::stays).allMatch(m -> m.version() == version);
     }
 
-    /** The status while no worker leads to it. */
+    /** Returns the status for a cluster without a load balancer. */
     ClusterStatus unreached() {
         return status(
                 State.DEGRADED,
@@ -98,7 +98,7 @@ record Outlook(ElasticSpec spec, int size, int version, List<Member> members) {
                         canary > 0 && renewed() >= canary ? "; the rollout is paused" : "");
     }
 
-    /** What the first instance in trouble says. */
+    /** Returns the status message of the first instance that has one. */
     private static Optional<String> trouble(Belongings all) {
         return all.members().stream()
                 .flatMap(

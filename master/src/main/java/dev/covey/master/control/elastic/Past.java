@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** What the instances of a cluster did within the last minutes. */
+/** The load of a cluster's instances over the last minutes. */
 final class Past {
 
     private static final Duration STEP = Duration.ofSeconds(10);
 
-    /** What starts is busy with itself. */
+    /** Load during this startup period is ignored. */
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
     /** An instance whose work waits for more than this share of the time cannot keep up. */
@@ -75,7 +75,9 @@ final class Past {
         return new Load(ago, work, heard, silent, waiting);
     }
 
-    /** Nothing unless all say something: a part of the work would look like too little. */
+    /**
+     * Returns the sum, or empty if any source is missing: a partial sum would understate the load.
+     */
     private static OptionalDouble sum(List<List<Loads.Point>> points, Instant end) {
         List<OptionalDouble> all = points.stream().map(some -> average(some, end)).toList();
         return all.isEmpty() || all.stream().anyMatch(OptionalDouble::isEmpty)

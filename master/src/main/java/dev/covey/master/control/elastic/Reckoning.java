@@ -39,15 +39,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is to be done about one elastic cluster now. Used once. */
+/** Plans one reconciliation of an elastic cluster. Used once. */
 final class Reckoning {
 
     private static final int LONGEST_BASE = 56;
 
-    /** An instance that answers nobody for so long is given up. */
+    /** An instance that is unhealthy for this long is replaced. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** A machine boots, and sets itself up, before what it is for begins. */
+    /** Cloud servers get longer, because they must boot and initialize first. */
     private static final Duration PATIENCE_WITH_CLOUDS = Duration.ofMinutes(10);
 
     private final Resource<ClusterSpec, ClusterStatus> cluster;
@@ -74,7 +74,7 @@ final class Reckoning {
         this.draft = draft;
     }
 
-    /** Judges it; makes or deletes at most so many instances at once. */
+    /** Returns a plan that creates and deletes at most {@code most} instances each. */
     Plan plan(int most) {
 
         ElasticState before =
@@ -189,12 +189,14 @@ final class Reckoning {
                 situation.time(), before.size(), decision.size(), decision.why());
     }
 
-    /** Whether each server of a cloud is a worker itself, and tells how it does. */
+    /** Returns whether the instances are cloud servers that report their own metrics as workers. */
     private boolean isNode() {
         return spec.isAbroad() && spec.vpn().isPresent();
     }
 
-    /** Who knows how much an instance has to do: its worker, all that lead to it, or a cloud. */
+    /**
+     * Returns the sources of an instance's metrics: its worker, its load balancers or the cloud.
+     */
     private Stream<String> places(Resource<InstanceSpec, InstanceStatus> member) {
         if (isNode()) {
             return Crew.node(now, member.id()).map(Resource::id).stream();
@@ -209,7 +211,9 @@ final class Reckoning {
                         .map(balancer -> balancer.spec().node());
     }
 
-    /** A version of which no instance answers is given up where there is one that did. */
+    /**
+     * Returns the version to roll back, or 0. Rollback needs an earlier version that was healthy.
+     */
     private boolean hasFailed(ElasticState before, List<Member> members) {
         if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
             return false;
@@ -232,7 +236,7 @@ final class Reckoning {
         return spec.isAbroad() ? PATIENCE_WITH_CLOUDS : PATIENCE;
     }
 
-    /** Returns the number of the last one. */
+    /** Creates instances and returns the last sequence number used. */
     private int make(int count, Version wanted, int last) {
         if (count == 0) {
             return last;
@@ -260,7 +264,7 @@ final class Reckoning {
         return number;
     }
 
-    /** Two instances that are made at the same time must not get the same one. */
+    /** Returns the address allocator, guarding the transaction against concurrent allocations. */
     private Optional<Addresses> addresses(Version wanted) {
         Setting setting = wanted.member().setting();
         if (setting.isAbroad() || setting.network().isEmpty()) {

@@ -33,16 +33,16 @@ record Roster(
         Instant now,
         Resources resources) {
 
-    /** One that is to be replaced anyway is given up sooner. */
+    /** Shorter timeout for instances that are due for replacement anyway. */
     private static final Duration LITTLE_PATIENCE = Duration.ofSeconds(10);
 
     /**
-     * What is to be done now.
+     * The changes to apply now.
      *
-     * @param make how many new ones
-     * @param again how many of what was before, while most are to wait for the new version
-     * @param leave ids of those that get no new connections from now on
-     * @param remove ids of those that are deleted
+     * @param make number of instances to create with the desired version
+     * @param again number to create with the previous version during a canary rollout
+     * @param leave ids of instances to drain
+     * @param remove ids of instances to delete
      */
     record Steps(int make, int again, Set<String> leave, Set<String> remove) {}
 
@@ -70,10 +70,7 @@ record Roster(
         return new Steps(make, made - make, leave, remove);
     }
 
-    /**
-     * Those whose place another is to take while they still serve. Of the old ones so many stay as
-     * are to wait.
-     */
+    /** Returns the displaced and outdated instances to replace, within the canary limit. */
     private Set<String> replaced(List<Member> members) {
         List<Member> old =
                 members.stream()
@@ -89,8 +86,8 @@ record Roster(
     }
 
     /**
-     * One at a time: if none answers, something else is wrong, and replacing all of them at once
-     * would only make more load. Those that are replaced anyway are only in the way.
+     * Returns the unhealthy instances to remove: one at a time, since replacing all would only add
+     * load, plus those due for replacement anyway.
      */
     private List<Member> silentTooLong(List<Member> members, Set<String> replaced) {
         List<Member> silent = new ArrayList<>();
@@ -110,7 +107,7 @@ record Roster(
         return silent;
     }
 
-    /** Those that can go while as many as are wanted still answer. */
+    /** Returns the instances that can be drained without dropping below the desired size. */
     private List<Member> surplus(List<Member> staying, Set<String> replaced) {
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
         Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
@@ -156,7 +153,7 @@ record Roster(
         return picked;
     }
 
-    /** It has let go of its connections, or had time enough to, or never had any. */
+    /** Returns whether a draining instance is idle, unhealthy or past the drain timeout. */
     private boolean isOver(Member member) {
         return member.leaving()
                 .filter(

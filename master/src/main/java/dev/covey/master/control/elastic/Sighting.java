@@ -26,10 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes out how the instances of a cluster are, of what workers say. */
+/** Derives the health of a cluster's instances from workers' reports. */
 record Sighting(String cluster, Resources now, Belongings all, ElasticState before, Instant time) {
 
-    /** The label of an instance that is to stay when there are to be fewer. */
+    /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
 
     /** How long a worker may be lost before instances that still serve there are replaced. */
@@ -46,7 +46,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
         return all.members().stream().map(instance -> member(instance, fronts)).toList();
     }
 
-    /** What keeps the load balancers or the cloud from serving. */
+    /** Returns the first load balancer or cloud error. */
     Optional<String> fault() {
         return Stream.concat(
                         all.balancers().stream()
@@ -78,7 +78,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
                 .map(ObservedBalancer::members);
     }
 
-    /** How those are that are workers themselves: as their inbounds. */
+    /** Returns the health of elastic workers, which is that of their inbounds. */
     private Map<String, Health> inbounds() {
         Map<String, Health> health = new HashMap<>();
         for (Resource<InboundSpec, InboundStatus> inbound : now.list(Type.INBOUND)) {
@@ -161,7 +161,9 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
                 .isPresent();
     }
 
-    /** Without a load balancer that looks at it, nothing new is known. */
+    /**
+     * Returns an instance's health. A running instance without reports keeps its previous state.
+     */
     private static Presence presence(
             Resource<InstanceSpec, InstanceStatus> instance,
             List<Health> opinions,

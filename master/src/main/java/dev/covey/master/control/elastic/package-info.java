@@ -1,6 +1,5 @@
 /**
- * Elastic clusters on the workers of this one: how many instances each has, which of them come and
- * go, and which workers lead connections to them.
+ * Reconciles elastic clusters: scales and replaces their instances and places their load balancers.
  */
 @NullMarked
 package dev.covey.master.control.elastic;

@@ -8,10 +8,10 @@ import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
-/** Says how instances are that a cloud runs. */
+/** Derives the status of instances that run in a cloud. */
 record Abroad(Resources now) {
 
-    /** What its cluster's stack said of it last. Its cloud stands where a worker would. */
+    /** Returns the last observed status, with the cloud's id in place of a worker's. */
     InstanceStatus judge(Resource<InstanceSpec, InstanceStatus> instance) {
         Optional<ObservedStack.Server> server =
                 instance.spec()

@@ -8,13 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Workers on which instances do not run, although they are started there again and again: another
- * worker is to try. By this reign's clock; the next one counts again, which costs a move at most.
- * For one thread.
+ * Tracks workers on which an instance keeps failing, so that it can be rescheduled. By this reign's
+ * clock; the next one counts again, which costs a move at most. For one thread.
  */
 final class Failures {
 
-    /** In this time its worker has started it six times. */
+    /** Long enough for a worker to try six starts. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** For one that cannot start at all. A deleted predecessor frees its port within this time. */
@@ -23,13 +22,13 @@ final class Failures {
     /** A failure to start is more often the worker's fault, so more workers are tried. */
     private static final int MOST_STARTS = 10;
 
-    /** The longest time between two such starts, and some more. */
+    /** Somewhat longer than the maximum restart backoff. */
     private static final Duration CALM = Duration.ofMinutes(2);
 
-    /** How long a worker is not tried again. */
+    /** How long a worker is avoided. */
     private static final Duration MEMORY = Duration.ofHours(1);
 
-    /** After so many workers it is the instance that is at fault, and stays where it is. */
+    /** After failing on more workers than this, the instance is considered broken and stays put. */
     private static final int MOST = 3;
 
     private final Map<String, Trial> trials = new HashMap<>();
@@ -37,7 +36,7 @@ final class Failures {
 
     private record Trial(String node, long since, long last) {}
 
-    /** It does not run now. */
+    /** Records that the instance is failing on this node. */
     void note(String instance, String node, boolean neverStarted, long now) {
         Trial trial = new Trial(node, since(trials.get(instance), node, now), now);
         trials.put(instance, trial);
@@ -58,23 +57,23 @@ final class Failures {
         Optional.ofNullable(failed.get(instance)).ifPresent(on -> on.remove(node));
     }
 
-    /** The workers that are not to try it now. */
+    /** Returns the workers to avoid for this instance. */
     Set<String> of(String instance) {
         return Set.copyOf(failed.getOrDefault(instance, Map.of()).keySet());
     }
 
-    /** Whether another worker is to try what does not run on this one. */
+    /** Returns whether the instance should move off this node. */
     boolean isOver(String instance, String node, boolean neverStarted) {
         Set<String> tried = of(instance);
         return tried.contains(node) && tried.size() <= (neverStarted ? MOST_STARTS : MOST);
     }
 
-    /** Whether all that it knows of runs. */
+    /** Returns whether no instance has failed recently. */
     boolean isEmpty() {
         return trials.isEmpty();
     }
 
-    /** Forgets what has run for a while, and all but these instances. */
+    /** Drops expired entries and those of all other instances. */
     void keepOnly(Set<String> instances, long now) {
         trials.keySet().retainAll(instances);
         trials.values().removeIf(trial -> now - trial.last() >= CALM.toNanos());

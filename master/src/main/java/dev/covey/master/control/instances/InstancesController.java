@@ -40,23 +40,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes the status of all instances. Its one key stands for them: they take room from each other.
+ * Schedules instances onto workers and writes their status. Uses a single key, because instances
+ * compete for capacity.
  */
 public final class InstancesController implements Controller {
 
-    /** Its name, for those who nudge it. */
+    /** The controller's name, used to request a reconciliation. */
     public static final String NAME = "instances";
 
-    /** Its one key. */
+    /** The controller's only key. */
     public static final String ALL = "all";
 
-    /** What one transaction takes, with the events of those that fail. */
+    /** Maximum status changes per transaction, leaving room for their events. */
     private static final int MOST_AT_ONCE = 40;
 
-    /** Nothing in the store says when a singleton that moves has ended. */
+    /** Poll interval while a singleton moves; lease expiry causes no store change. */
     private static final Duration MOVING = Duration.ofSeconds(1);
 
-    /** Nor that one which fails has failed for long. */
+    /** Poll interval while an instance is failing. */
     private static final Duration FAILING = Duration.ofSeconds(10);
 
     private final Liveness liveness;
@@ -64,7 +65,7 @@ public final class InstancesController implements Controller {
     private final Failures failures = new Failures();
     private final Map<String, Long> cutOff = new HashMap<>();
 
-    /** Judges by when workers were heard from. */
+    /** Creates a controller that detects lost workers by their heartbeats. */
     public InstancesController(Liveness liveness) {
         this.liveness = liveness;
     }
@@ -104,8 +105,8 @@ public final class InstancesController implements Controller {
 
     @Override
     public Plan reconcile(String key, Situation situation) {
-        // Nobody else places instances, and each change asserts its own row: so thousands of
-        // workers and instances can be read without being asserted.
+        // Only this controller places instances and each write has a condition on its own row, so
+        // thousands of rows can be read without conditions.
         Resources now = new Resources(situation.glance());
         List<Resource<InstanceSpec, InstanceStatus>> all = now.list(Type.INSTANCE);
         if (all.isEmpty()) {
@@ -160,9 +161,7 @@ public final class InstancesController implements Controller {
                 Plan.of(draft, changed + " instances"), !moving.isEmpty(), watched, silence);
     }
 
-    /**
-     * Nothing in the store says that a worker falls silent: it is looked at when it would matter.
-     */
+    /** Schedules the next pass, since missed heartbeats cause no store change. */
     private Plan lookingAgain(Plan plan, boolean moving, Set<String> watched, Silence silence) {
         if (moving) {
             return plan.lookingAgain(MOVING);
@@ -184,7 +183,7 @@ public final class InstancesController implements Controller {
         return instance.status().filter(status -> !status.node().isEmpty());
     }
 
-    /** One that waits for a join string needs no place yet. */
+    /** Schedules an instance, unless it is still waiting for a join string. */
     private static InstanceStatus place(
             ContainerSpec instance, Workers workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()

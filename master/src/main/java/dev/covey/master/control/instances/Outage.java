@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 final class Outage {
 
-    /** How long a zone must be silent before its work is done elsewhere. */
+    /** How long a zone must be unreachable before its instances are rescheduled. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /**
@@ -68,7 +68,7 @@ final class Outage {
         held.addAll(cutOff.keySet());
     }
 
-    /** Whether what its worker had is to be started elsewhere now. */
+    /** Returns whether this worker's instances should be rescheduled now. */
     boolean isOver(String node) {
         return silence.isOver(node) && !held.contains(node);
     }

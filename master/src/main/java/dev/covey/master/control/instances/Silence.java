@@ -5,20 +5,20 @@ import dev.covey.runtime.time.SingletonTimes;
 import java.time.Duration;
 
 /**
- * How long workers have been silent, by this reign's own ears: what the store says of them may be
- * the opinion of a master before this one, which has confirmed a singleton since. A worker that
- * speaks and does not hear counts as silent: it is confirmed nothing.
+ * Measures how long each worker has been silent in this leader term, because a stored state may
+ * predate the last singleton lease. A worker that speaks and does not hear counts as silent: it is
+ * confirmed nothing.
  *
  * @param now by the monotonic clock, read before what the store says
  */
 record Silence(Liveness liveness, long now) {
 
-    /** How often room is looked for where nothing tells that there is some. */
+    /** Retry interval for instances of a lost worker that could not be placed. */
     private static final Duration AGAIN = Duration.ofSeconds(5);
 
     private static final Duration SOON = Duration.ofMillis(1);
 
-    /** A master that has just begun has heard nobody yet: it counts from then. */
+    /** Returns the time since the last contact, or since the leader term began. */
     private Duration of(String node) {
         return Duration.ofNanos(now - lastHeard(node));
     }
@@ -28,27 +28,27 @@ record Silence(Liveness liveness, long now) {
         return liveness.hearing(node).orElse(liveness.since());
     }
 
-    /** It has been heard from since this reign began. */
+    /** Returns whether the worker has been in contact in this leader term. */
     boolean isBroken(String node) {
         return liveness.hearing(node).isPresent();
     }
 
-    /** Its singletons are confirmed no longer. */
+    /** Returns whether the worker's singleton leases should no longer be renewed. */
     boolean isLong(String node) {
         return of(node).compareTo(SingletonTimes.WITHDRAWN) >= 0;
     }
 
-    /** Nothing that had to end there runs there any more. */
+    /** Returns whether the worker's singletons are guaranteed to have stopped. */
     boolean isOver(String node) {
         return of(node).compareTo(SingletonTimes.PLACED_ANEW) >= 0;
     }
 
-    /** It has been silent for so long. */
+    /** Returns whether the worker has been silent for at least {@code time}. */
     boolean isFor(String node, Duration time) {
         return of(node).compareTo(time) >= 0;
     }
 
-    /** When one of these may be so next, if nothing is heard before. */
+    /** Returns the delay until the next threshold if the worker stays silent. */
     Duration next(String node) {
         Duration silent = of(node);
         if (isOver(node)) {

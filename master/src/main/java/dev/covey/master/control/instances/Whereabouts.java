@@ -16,7 +16,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
 /**
- * Says how an instance that has a worker is, and gives it another when its class allows it.
+ * Derives the status of a scheduled instance and reschedules it when its class allows.
  *
  * <p>A singleton moves in two steps. First it is Unreachable in the store, from when on nobody
  * confirms it on its worker; only a later look, when all that was confirmed before has run out,
@@ -32,7 +32,7 @@ record Whereabouts(
         Workers workers,
         SpreadPlacer placer) {
 
-    /** How it is now. */
+    /** Returns the instance's new status. */
     InstanceStatus judge(Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
@@ -72,7 +72,7 @@ record Whereabouts(
         if (before.state() == State.UNREACHABLE && !silence.isBroken(node)) {
             return before;
         }
-        // What belongs to an elastic cluster is replaced by that.
+        // Elastic clusters replace their own instances.
         boolean mayMove = instance.spec().owner().isEmpty() && instance.spec().running();
         return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before))
                 .orElse(said);
@@ -102,8 +102,8 @@ record Whereabouts(
     }
 
     /**
-     * Empties workers that are to be emptied, brings back who prefers another, and has another try
-     * what does not run.
+     * Moves an instance off a drained worker, off one where it keeps failing, or back to its
+     * preferred worker.
      */
     private Optional<InstanceStatus> moved(
             Resource<ContainerSpec, InstanceStatus> instance,
@@ -137,7 +137,7 @@ record Whereabouts(
                                                 State.PENDING, host.id(), why, before.node()));
     }
 
-    /** Empty if it can stay. */
+    /** Returns the reason to move the instance; empty if it can stay. */
     private String whyNotHere(
             Resource<ContainerSpec, InstanceStatus> instance, String node, Need need) {
         boolean emptied =
@@ -180,7 +180,7 @@ record Whereabouts(
         return new InstanceStatus(State.UNREACHABLE, before.node(), why, before.before());
     }
 
-    /** What another worker said of it before does not count. */
+    /** Returns the status reported by the current worker, ignoring earlier workers. */
     private InstanceStatus reported(String instance, InstanceStatus before) {
         Optional<ObservedInstance> observed =
                 ObservedInstance.of(now.view(), instance)

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Since when singletons are confirmed no longer on workers that are heard, by this reign's clock:
- * the next one counts again, which only takes longer. For one thread.
+ * Tracks since when this leader has stopped renewing a singleton's lease; a new leader starts the
+ * wait again. For one thread.
  */
 final class Withdrawals {
 
     private final Map<String, Long> since = new HashMap<>();
 
-    /** Whether all time that it was given before has run out. */
+    /** Returns whether all of the instance's leases have expired. */
     boolean isOver(String instance, long now) {
         long began = since.computeIfAbsent(instance, _ -> now);
         return Duration.ofNanos(now - began).compareTo(SingletonTimes.PLACED_ANEW) >= 0;

@@ -1,4 +1,4 @@
-/** Gives instances to workers, and says how they are. */
+/** Schedules instances onto workers, reschedules them after failures and writes their status. */
 @NullMarked
 package dev.covey.master.control.instances;
 

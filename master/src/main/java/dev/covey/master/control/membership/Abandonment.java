@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Undoes a join whose machine was let in and never came: its node goes, with the inbounds planned
- * for it, and its join string may be used once more.
+ * Rolls back a join whose machine was admitted but never connected. Deletes the node and its
+ * inbounds and restores the use of its join string.
  */
 final class Abandonment {
-    /** How long a machine may take from being let in to its agent's first word. */
+    /** Maximum time from admission to the agent's first message. */
     static final Duration WITHIN = Duration.ofMinutes(10);
 
     private static final int MOST_INBOUNDS = 30;
@@ -27,10 +27,10 @@ final class Abandonment {
     private Abandonment() {}
 
     /**
-     * Whether it is time, by both clocks: so that neither a step of cluster time nor a time without
-     * masters takes it away.
+     * Returns whether the join has timed out on both clocks, so that neither a jump in cluster time
+     * nor a master outage removes a node.
      *
-     * @param silence in nanoseconds, counted from the reign's beginning at the earliest
+     * @param silence nanoseconds, counted from the start of the leader term at the earliest
      */
     static boolean isDue(Resource<NodeSpec, NodeStatus> node, long silence, Situation situation) {
         return silence >= WITHIN.toNanos()
@@ -40,7 +40,7 @@ final class Abandonment {
                         .isPresent();
     }
 
-    /** The node goes. */
+    /** Returns a plan that deletes the node. */
     static Plan plan(Resource<NodeSpec, NodeStatus> node, Situation situation) {
         Draft draft = situation.draft();
         List<Resource<InboundSpec, InboundStatus>> inbounds =

@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Writes the status of each node, and undoes joins that came to nothing. Its keys are node ids. */
+/**
+ * Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id.
+ */
 public final class MembershipController implements Controller {
-    /** Its name, for those who nudge it. */
+    /** The controller's name, used to request a reconciliation. */
     public static final String NAME = "membership";
 
-    /** How long a node may be silent: until what may move is started elsewhere. */
+    /** Heartbeat timeout, equal to the delay before instances are rescheduled. */
     public static final Duration MOST_SILENCE = SingletonTimes.PLACED_ANEW;
 
     private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
@@ -47,9 +49,9 @@ public final class MembershipController implements Controller {
     private final Predicate<String> inGroup;
 
     /**
-     * Judges by heartbeats.
+     * Creates the controller.
      *
-     * @param inGroup whether a node takes part in the group of masters, heard or not
+     * @param inGroup whether a node is in the Raft group, regardless of heartbeats
      */
     public MembershipController(Liveness liveness, Predicate<String> inGroup) {
         this.liveness = liveness;
@@ -155,7 +157,10 @@ public final class MembershipController implements Controller {
                         .formatted(Abandonment.WITHIN.toMinutes());
     }
 
-    /** Goes with less than it came, and keeps its words, so that no clock's drift fills the log. */
+    /**
+     * Returns the clock skew warning, with hysteresis and stable text so that drift causes no
+     * churn.
+     */
     private Optional<String> clockWarning(Resource<NodeSpec, NodeStatus> node) {
         Optional<String> before = node.status().flatMap(MembershipController::clockWarning);
         Optional<Duration> ahead = liveness.ahead(node.id());

@@ -1,7 +1,7 @@
 /**
- * Which nodes are there. A node that is heard from is Ready; one that was not heard from for twelve
- * seconds is Lost. A new active master has heard nobody yet and counts from its own claim. A node
- * that was let in and is not heard from within ten minutes goes again, as if it had not joined.
+ * Tracks node liveness. A node is Ready while it sends heartbeats and Lost after twelve seconds
+ * without one; a new active master counts from its claim. An admitted node that does not connect
+ * within ten minutes is removed.
  */
 @NullMarked
 package dev.covey.master.control.membership;

@@ -35,8 +35,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Writes the segments of networks: each worker with instances in one learns where the others' are.
- * Its keys are ids of networks, which they keep until their segments are gone.
+ * Writes one segment per private network and worker, telling the worker how to reach instances on
+ * other workers. Keyed by network id; a key remains until its segments are deleted.
  */
 public final class NetworkController implements Controller {
 
@@ -67,7 +67,7 @@ public final class NetworkController implements Controller {
         return keys;
     }
 
-    /** There are few, and most clusters have none. */
+    /** Requeues all networks, since there are few. */
     @Override
     public Collection<String> touched(RowChange change, View view) {
         return keys(view);
@@ -75,7 +75,7 @@ public final class NetworkController implements Controller {
 
     @Override
     public Plan reconcile(String key, Situation situation) {
-        // Each change asserts its own row: what others do meanwhile does not matter.
+        // Each write has a condition on its own row, so reads need no conditions.
         Resources now = new Resources(situation.glance());
         Draft draft = situation.draft();
         Map<String, Resource<SegmentSpec, NoStatus>> present = new HashMap<>();
@@ -87,7 +87,7 @@ public final class NetworkController implements Controller {
         return Plan.of(draft, "network membership changed");
     }
 
-    /** Takes the segments that stay out of those that there are. */
+    /** Creates or updates the desired segments and removes them from {@code present}. */
     private static void settle(
             Resource<NetworkSpec, NoStatus> network,
             Resources now,
@@ -120,7 +120,7 @@ public final class NetworkController implements Controller {
         }
     }
 
-    /** Its instances that have a worker. */
+    /** Returns the network's instances that are placed on a worker. */
     private static List<Resource<InstanceSpec, InstanceStatus>> members(
             Resources now, String network) {
         return now.list(Type.INSTANCE).stream()
@@ -134,7 +134,7 @@ public final class NetworkController implements Controller {
         return instance.status().map(InstanceStatus::node).orElse("");
     }
 
-    /** By worker. */
+    /** Returns instance addresses grouped by worker. */
     private static Map<String, Set<String>> addresses(
             List<Resource<InstanceSpec, InstanceStatus>> members) {
         Map<String, Set<String>> found = new TreeMap<>();
@@ -145,7 +145,7 @@ public final class NetworkController implements Controller {
         return found;
     }
 
-    /** A worker that has told no key cannot be reached by others. */
+    /** Returns the worker as a tunnel peer; empty until it reports its key. */
     private static Optional<Peer> peer(Resources now, String node, Set<String> addresses) {
         return ObservedNode.of(now.view(), node)
                 .capacity()

@@ -1,4 +1,4 @@
-/** Has workers reach each other's instances in private networks. */
+/** Plans the routing between workers for instances in private networks. */
 @NullMarked
 package dev.covey.master.control.networks;
 

@@ -20,20 +20,20 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /**
- * Mails the code that an operation waits for, where mail is set up. A row stands for the letter
- * from before it is sent; the next active master sends one again whose end is not known, with the
- * same code and the same id.
+ * Emails an operation's confirmation code if mail is configured. A row is written before sending,
+ * so the next active master can resend an email with an unknown outcome, using the same code and
+ * id.
  */
 record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation situation) {
 
-    /** The row's content: in which epoch it was last sent, and whether its end is known. */
+    /** The stored state: the epoch of the last send attempt and whether its outcome is known. */
     private record Sent(String epoch, boolean ended) {}
 
     static String row(String operation) {
         return OperationEffect.row(operation) + "/code";
     }
 
-    /** What became of the letter, for the operation's log. */
+    /** Appends the email's outcome to the operation's log. */
     Course told(Course course) {
         Course told = course;
         for (News news : situation.news()) {
@@ -56,7 +56,7 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
         };
     }
 
-    /** Adds what is to be written of the letter, and the letter itself while it is to be sent. */
+    /** Returns a plan that records the email's state and sends it if still pending. */
     Plan plan(Draft draft, String why) {
         Optional<Sent> sent =
                 situation

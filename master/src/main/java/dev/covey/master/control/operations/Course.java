@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The status of an operation as it goes on: each method gives the next one. */
+/** Computes the status transitions of an operation. */
 record Course(OperationStatus status, Instant now) {
     private static final int LONGEST_LINE = 500;
 
-    /** An attempt that begins. */
+    /** Returns the initial state of an attempt. */
     static Course begun(int attempt, List<String> stages, List<String> log, Instant now) {
         List<Stage> all =
                 stages.stream()
@@ -29,12 +29,12 @@ record Course(OperationStatus status, Instant now) {
         return new Course(new OperationStatus(State.RUNNING, attempt, all, log, ""), now);
     }
 
-    /** It begins when its code is given. */
+    /** Marks the operation as waiting for its confirmation code. */
     Course awaiting() {
         return with(State.AWAITING_CODE, status.stages(), status.log(), status.result());
     }
 
-    /** Its code was given. */
+    /** Marks the operation as confirmed and running. */
     Course confirmed() {
         return with(State.RUNNING, status.stages(), status.log(), status.result())
                 .line("the code was given");
@@ -49,13 +49,13 @@ record Course(OperationStatus status, Instant now) {
         return with(status.state(), status.stages(), log, status.result());
     }
 
-    /** On one line, and not too long. */
+    /** Truncates text to a single short line. */
     private static String brief(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", " ");
         return clean.substring(0, Math.min(clean.length(), LONGEST_LINE));
     }
 
-    /** What an effect said. */
+    /** Applies an update from the running effect. */
     Course told(News news, boolean cancelled) {
         return switch (news) {
             case News.Progress(var effect, String stage, String line) -> at(stage).line(line);
@@ -65,7 +65,7 @@ record Course(OperationStatus status, Instant now) {
         };
     }
 
-    /** A stage is reached: it runs, and those before it have succeeded. */
+    /** Marks a stage as running and all earlier stages as succeeded. */
     private Course at(String name) {
         int reached = -1;
         for (int i = 0; i < status.stages().size(); i++) {
@@ -87,7 +87,7 @@ record Course(OperationStatus status, Instant now) {
         return with(State.SUCCEEDED, stages, status.log(), result);
     }
 
-    /** Ended before its time: the stage that ran says why. */
+    /** Stops the operation early and records the reason on the running stage. */
     Course ended(State state, String why) {
         List<Stage> stages =
                 status.stages().stream()

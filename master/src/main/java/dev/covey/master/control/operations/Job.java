@@ -2,7 +2,7 @@ package dev.covey.master.control.operations;
 
 import java.util.List;
 
-/** How operations of one type are carried out. Runs on a thread of its own and may block it. */
+/** Runs the operations of one type. Runs on a thread of its own and may block it. */
 public interface Job {
     /** The type of operation, such as {@code node-connect}. */
     String type();
@@ -11,17 +11,16 @@ public interface Job {
     List<String> stages();
 
     /**
-     * Whether the next active master may run it again from the start after this one is gone. What
-     * cannot be repeated, such as a job whose credentials were only in memory, fails then with a
-     * sentence that says so.
+     * Returns whether the next active master may restart the job after a failover. If not, for
+     * example because its credentials were only in memory, the operation fails with an explanation.
      */
     boolean resumable();
 
     /**
-     * Does it.
+     * Runs the job.
      *
-     * @return what came of it, such as the id of a node
-     * @throws dev.covey.model.ProblemException for a failure with a reason
+     * @return the result, such as a node id
+     * @throws dev.covey.model.ProblemException for a failure with a known reason
      */
     String run(JobContext context) throws Exception;
 }

@@ -8,7 +8,7 @@ import dev.covey.runtime.control.Scope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 
-/** What a running job may ask and tell. For the job's thread. */
+/** Lets a running job read the store and report its progress. For the job's thread. */
 public final class JobContext {
     private final String operation;
     private final OperationSpec spec;
@@ -28,22 +28,22 @@ public final class JobContext {
         return operation;
     }
 
-    /** What was asked for. */
+    /** Returns the operation's spec. */
     public OperationSpec spec() {
         return spec;
     }
 
-    /** The reign and its end. */
+    /** Returns the effect scope, which stops with the leader term. */
     public Scope scope() {
         return scope;
     }
 
-    /** What the store says now. */
+    /** Returns the current resources in the store. */
     public Resources resources() {
         return new Resources(store.view());
     }
 
-    /** Begins a stage; the one before has succeeded. Ends the job if it was cancelled. */
+    /** Starts a stage and marks the previous one as succeeded. Throws if the job was cancelled. */
     public void stage(String name) throws InterruptedException {
         stage = name;
         step();
@@ -56,8 +56,8 @@ public final class JobContext {
     }
 
     /**
-     * To be called before each step that others can see: ends the job if it was cancelled, or if
-     * this master no longer leads.
+     * Throws if the job was cancelled or this master lost leadership. Call before each externally
+     * visible step.
      */
     public void step() throws InterruptedException {
         boolean cancelled =

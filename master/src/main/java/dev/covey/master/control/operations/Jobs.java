@@ -11,11 +11,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The jobs that this version can do. Immutable. */
+/** Maps operation types to their jobs. Immutable. */
 public final class Jobs {
     private final Map<String, Job> byType;
 
-    /** Jobs of different types. */
+    /** Creates a registry of jobs with distinct types. */
     public Jobs(List<Job> jobs) {
         this.byType = jobs.stream().collect(Collectors.toMap(Job::type, Function.identity()));
     }
@@ -25,7 +25,7 @@ public final class Jobs {
         return Optional.ofNullable(byType.get(type));
     }
 
-    /** Carries operations out, each on a thread of its own. */
+    /** Returns an executor that runs each operation on its own thread. */
     public Effector effector(Executor threads, Store store) {
         return Effector.blocking(
                 threads,

@@ -4,9 +4,9 @@ import dev.covey.model.OperationSpec;
 import dev.covey.runtime.control.Effect;
 
 /**
- * One attempt at an operation.
+ * The effect that runs one attempt of a long-running operation.
  *
- * @param operation its id
+ * @param operation the operation's id
  */
 public record OperationEffect(String operation, OperationSpec spec) implements Effect {
     static final String PREFIX = "e/operation/";

@@ -29,14 +29,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the status of each operation. Its keys are operation ids. */
+/**
+ * Starts, resumes and cancels long-running operations and writes their status. Keyed by operation
+ * id.
+ */
 public final class OperationsController implements Controller {
-    /** The row that stands for an attempt under way. */
+    /** The stored marker of a running attempt. */
     private record Running(int attempt, String epoch) {}
 
     private final Jobs jobs;
 
-    /** Knows what this version can do. */
+    /** Creates a controller for the registered jobs. */
     public OperationsController(Jobs jobs) {
         this.jobs = jobs;
     }
@@ -124,7 +127,9 @@ public final class OperationsController implements Controller {
                 : write(operation, course, situation);
     }
 
-    /** Begins nothing before the code is given, and gives up when it can be given no more. */
+    /**
+     * Waits for the confirmation code; cancels the operation when it expires or no tries are left.
+     */
     private static Plan await(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
@@ -175,8 +180,8 @@ public final class OperationsController implements Controller {
     }
 
     /**
-     * It ended because this master was not sure that it leads. If it does, or if the next one finds
-     * this plan in its log, the operation must not have failed: it is begun again.
+     * Returns whether a resumable job stopped only because leadership was unconfirmed. It must then
+     * be restarted, by this master or the next, instead of failing.
      */
     private boolean isInterrupted(Resource<OperationSpec, OperationStatus> operation, News news) {
         return news instanceof News.Failed(var _, var problem)
@@ -200,7 +205,7 @@ public final class OperationsController implements Controller {
                 .equals(Optional.of(running));
     }
 
-    /** The active master that ran it is gone. */
+    /** Resumes or fails an operation started in an earlier leader term. */
     private Plan takeOver(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
@@ -222,7 +227,7 @@ public final class OperationsController implements Controller {
                         situation);
     }
 
-    /** Writes how it stands and, while it runs, the row that stands for it. */
+    /** Writes the status and, while the operation runs, its marker row. */
     private static Plan write(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,

@@ -12,15 +12,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What jobs change in the cluster, by commands in the name of who asked for the operation. */
+/** Runs commands for a job, on behalf of whoever started the operation. */
 public record Steps(Commands commands) {
 
     private static final long ANSWERED_SECONDS = 30;
 
     /**
-     * Runs a command, once however often the attempt asks for it. Blocks.
+     * Runs a command at most once per attempt. Blocks.
      *
-     * @param step unique in the attempt
+     * @param step idempotency key, unique within the attempt
      */
     public void run(JobContext context, String step, Command command) throws InterruptedException {
         String id = "%s %d %s".formatted(context.operation(), context.spec().attempt(), step);

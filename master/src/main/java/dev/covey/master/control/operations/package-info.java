@@ -1,7 +1,7 @@
 /**
- * The life of long jobs: pending, running through stages, ended; tried again, cancelled, or taken
- * over by the next active master. What a job does is a {@link
- * dev.covey.master.control.operations.Job}; what became of it is the status of its operation.
+ * Manages long-running operations: stages, retries, cancellation and takeover after a failover. A
+ * {@link dev.covey.master.control.operations.Job} does the work, and the operation's status records
+ * the outcome.
  */
 @NullMarked
 package dev.covey.master.control.operations;

@@ -1,7 +1,4 @@
-/**
- * How inbounds are. An inbound lives on the worker that its specification names; this controller
- * joins what that worker reports with how the worker itself is.
- */
+/** Computes each inbound's status from its worker's report and that worker's own state. */
 @NullMarked
 package dev.covey.master.control.placement;
 

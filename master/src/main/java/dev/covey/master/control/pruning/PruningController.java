@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes what is over. Its keys are the words of kinds. Asserts what it deletes and nothing else,
- * so that steady writes do not hold it up.
+ * Deletes expired resources and old history. Its keys are the words of kinds. Asserts what it
+ * deletes and nothing else, so that steady writes do not hold it up.
  */
 public final class PruningController implements Controller {
     private static final int MOST_AT_ONCE = 30;
@@ -46,7 +46,7 @@ public final class PruningController implements Controller {
     private static final int MOST_OPERATIONS = 500;
     private static final int MOST_ANONYMOUS_ROWS = 2_000;
 
-    /** How many rows of kinds whose ids sort by time are kept, and for how long. */
+    /** Retention limits, by count and age, for kinds with time-ordered ids. */
     private record Keep(int rows, Duration time) {}
 
     private static final Map<Kind, Keep> TIMED =
@@ -67,7 +67,7 @@ public final class PruningController implements Controller {
         return "pruning";
     }
 
-    /** None: it is enough to look now and then. */
+    /** Watches nothing; pruning runs periodically. */
     @Override
     public Set<String> inputs() {
         return Set.of();
@@ -127,7 +127,7 @@ public final class PruningController implements Controller {
         return gone.size();
     }
 
-    /** Failed logins have their own limit, or a stranger could push everything out of the audit. */
+    /** Failed logins have their own limit, so an attacker cannot flush the audit log. */
     private static boolean isAnonymous(Row row) {
         return row.key().endsWith(AuditSpec.ANONYMOUS_ID_SUFFIX);
     }

@@ -1,6 +1,6 @@
 /**
- * Takes away what has outlived its use: old events, audit lines and operations, sessions, tokens
- * and join strings whose time is over. Everything that grows by itself has its bound here.
+ * Deletes old events, audit entries and operations, and expired sessions, tokens and join strings.
+ * All retention limits are defined here.
  */
 @NullMarked
 package dev.covey.master.control.pruning;

@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
-/** One change of the group. */
+/** One change to the database's membership or leadership. */
 sealed interface Change {
-    /** In a few words; the same change has the same words. */
+    /** Returns a short description, which also identifies the change. */
     String words();
 
-    /** Asks for it. */
+    /** Applies the change to the Raft group. */
     CompletionStage<Void> on(Quorum quorum);
 
-    /** Lets a node in without a vote. */
+    /** Adds a node as a learner. */
     record Admit(String node) implements Change {
         @Override
         public String words() {
@@ -26,7 +26,7 @@ sealed interface Change {
         }
     }
 
-    /** Gives nodes a vote. */
+    /** Promotes learners to voters. */
     record Promote(Set<String> nodes) implements Change {
         @Override
         public String words() {
@@ -39,7 +39,7 @@ sealed interface Change {
         }
     }
 
-    /** Takes a node out. */
+    /** Removes a member. */
     record Remove(String node) implements Change {
         @Override
         public String words() {
@@ -52,7 +52,7 @@ sealed interface Change {
         }
     }
 
-    /** Lets another lead, because this one goes out. */
+    /** Transfers leadership so that this master can be removed. */
     record HandOver(String to) implements Change {
         @Override
         public String words() {

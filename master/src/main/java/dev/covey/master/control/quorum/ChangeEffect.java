@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the group for a change. Repeating it does no harm: what is so already succeeds. */
+/**
+ * Applies one change to the database's membership or leadership. Repeating it does no harm: what is
+ * so already succeeds.
+ */
 public final class ChangeEffect implements Effect {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeEffect.class);
@@ -32,7 +35,7 @@ public final class ChangeEffect implements Effect {
         return ChangeRow.ROW;
     }
 
-    /** Carries such effects out. */
+    /** Returns the executor for these effects. */
     public static Effector on(Quorum quorum) {
         return (effect, scope) -> {
             Change change = ((ChangeEffect) effect).change;
@@ -43,7 +46,7 @@ public final class ChangeEffect implements Effect {
         };
     }
 
-    /** It changes what the cluster survives. */
+    /** Logs the outcome, since it affects fault tolerance. */
     private static void tell(Change change, @Nullable Throwable why) {
         if (why == null) {
             LOG.info("masters: {}", change.words());

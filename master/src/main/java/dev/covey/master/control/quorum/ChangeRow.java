@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The row that stands for the change of the group under way.
+ * The stored record of the membership change in progress.
  *
  * @param words what change
  * @param epoch under which it was last begun

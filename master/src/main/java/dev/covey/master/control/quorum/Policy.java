@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Says which change of the group is next. */
+/** Decides the next membership change: which master to add, promote, demote or remove. */
 final class Policy {
     private final QuorumView group;
     private final Predicate<String> caughtUp;
@@ -22,9 +22,9 @@ final class Policy {
     private final Map<String, Resource<NodeSpec, NodeStatus>> masters;
 
     /**
-     * Judges the group.
+     * Creates a policy for the group's current state.
      *
-     * @param successors the ids of nodes that are to take the place of another master
+     * @param successors ids of nodes that are replacing another master
      */
     Policy(
             QuorumView group,
@@ -40,7 +40,7 @@ final class Policy {
                         .collect(Collectors.toMap(Resource::id, Function.identity()));
     }
 
-    /** The next change; none if the group is as it should be, or must be waited for. */
+    /** Returns the next change; empty if none is needed or possible yet. */
     Optional<Change> next() {
         if (group.changing() || group.members().isEmpty()) {
             return Optional.empty();
@@ -78,9 +78,8 @@ final class Policy {
     }
 
     /**
-     * An even number of voters survives no more than one less, so votes are given in pairs, or one
-     * to make an even number odd; masters get them before witnesses. Who takes another's place gets
-     * its vote before that one loses it. Observers never get one.
+     * Promotes learners only to reach an odd number of voters, masters before witnesses. A
+     * successor is promoted before its predecessor is removed. Observers are never promoted.
      */
     private Optional<Change> promotion() {
         int voters = group.voters().size();
@@ -126,7 +125,7 @@ final class Policy {
                 .map(Change.Remove::new);
     }
 
-    /** True if a member is on its way to a vote. */
+    /** Returns whether a change is in progress or a learner awaits promotion. */
     boolean isWaiting() {
         return group.changing()
                 || group.members().stream().anyMatch(m -> !m.votes() && !isObserver(m.node()));

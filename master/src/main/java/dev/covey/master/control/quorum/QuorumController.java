@@ -22,26 +22,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes the group of masters follow the roles of the nodes. Its one key stands for the group. */
+/**
+ * Admits new masters to the database and removes old ones, following the nodes' roles. Its one key
+ * stands for the group.
+ */
 public final class QuorumController implements Controller {
     private static final String GROUP = "group";
     private static final Duration OFTEN = Duration.ofSeconds(1);
     private static final Duration SELDOM = Duration.ofSeconds(10);
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
 
-    /** People wait for a new master: four seconds are the longest pause. */
+    /** Caps the backoff at four seconds, because an administrator is waiting. */
     private static final int MOST_DOUBLINGS = 3;
 
     private static final int LONGEST_ERROR = 300;
 
     private final Quorum quorum;
 
-    /** Looks at the group and asks it for changes. */
+    /** Creates a controller for this Raft group. */
     public QuorumController(Quorum quorum) {
         this.quorum = quorum;
     }
 
-    /** Whether a node's removal from the group was begun, and has not ended. */
+    /** Returns whether a node's removal from the Raft group is in progress. */
     public static boolean isRemoving(View view, String node) {
         String words = new Change.Remove(node).words();
         return ChangeRow.of(view).filter(row -> row.words().equals(words)).isPresent();
@@ -99,7 +102,7 @@ public final class QuorumController implements Controller {
         return plan.lookingAgain(policy.isWaiting() ? OFTEN : SELDOM);
     }
 
-    /** Who is to take an active master's place. */
+    /** Returns the nodes that running operations are promoting to replace a master. */
     private static Set<String> successors(Situation situation) {
         return situation.resources().list(Type.OPERATION).stream()
                 .filter(o -> !o.spec().cancelled())

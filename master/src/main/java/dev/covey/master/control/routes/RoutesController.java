@@ -58,8 +58,8 @@ public final class RoutesController implements Controller {
                     .map(i -> List.of(i.spec().route()))
                     .orElse(List.of());
         }
-        // An inbound may have left a route whose id only its former row tells; a node's
-        // availability concerns any. Both are rare, and routes are few.
+        // A changed inbound or node may affect any route. Such changes are rare and routes are
+        // few, so requeue all.
         return keys(view);
     }
 

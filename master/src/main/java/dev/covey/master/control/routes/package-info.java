@@ -1,4 +1,4 @@
-/** How many inbounds each route has, and how many of them users are given. */
+/** Counts each route's inbounds and how many of them are offered to users. */
 @NullMarked
 package dev.covey.master.control.routes;
 

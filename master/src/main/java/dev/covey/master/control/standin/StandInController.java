@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Begins the operation that gives a lost master's place to a worker. No code is asked for: whoever
- * marked the worker has said yes. Its one key stands for the masters.
+ * Starts the operation that replaces a lost master with a stand-in worker. No confirmation code is
+ * needed, because marking the stand-in was the approval. Uses a single key.
  */
 public final class StandInController implements Controller {
 
@@ -96,7 +96,7 @@ public final class StandInController implements Controller {
         return new EventSpec(EventSpec.Severity.WARNING, "master_stand_in", subject, text);
     }
 
-    /** Follows from the situation, as all that a judgement gives. */
+    /** Derives the id from the context, so that planning stays deterministic. */
     private static String id(String lost, Situation situation) {
         String cause = "stand-in for %s at %s".formatted(lost, situation.time());
         return UUID.nameUUIDFromBytes(cause.getBytes(StandardCharsets.UTF_8)).toString();

@@ -18,22 +18,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A master that is lost for too long, and the worker that takes its place.
+ * A master that has been lost too long, and the stand-in chosen to replace it.
  *
- * @param lost the master; nobody has set it aside
- * @param standIn a ready worker that was marked for this
+ * @param lost a master that is not in maintenance
+ * @param standIn a ready worker marked as a stand-in
  */
 record Vacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, NodeStatus> standIn) {
 
-    /** Fewer have no majority without the lost one, or a standby that does not vote. */
+    /** With fewer, either quorum is lost or the lost master had no vote. */
     private static final int LEAST_VOTERS = 3;
 
-    /** What failed is not tried again sooner. */
+    /** Delay before a replacement is retried. */
     private static final Duration PAUSE = Duration.ofHours(1);
 
     /**
-     * The next one to fill. A zone without another living master comes first, then who was to wait
-     * least.
+     * Returns the next vacancy to fill. Prefers a stand-in in a zone without a ready master, then
+     * the one with the shortest delay.
      *
      * @param now cluster time
      */
@@ -48,7 +48,7 @@ record Vacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, NodeStatu
                 .findFirst();
     }
 
-    /** Whether time alone may bring one. */
+    /** Returns whether a master is lost, so that a vacancy may arise without a store change. */
     static boolean mayCome(Resources resources) {
         return resources.list(Type.NODE).stream().anyMatch(Vacancy::isLost);
     }

@@ -1,4 +1,4 @@
-/** Has a worker that was marked for it take the place of a master that is lost for too long. */
+/** Replaces a master that has been lost too long with a worker marked as a stand-in. */
 @NullMarked
 package dev.covey.master.control.standin;
 

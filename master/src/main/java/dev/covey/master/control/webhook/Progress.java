@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The row that tells which events were told. Written before a message is sent, and after.
+ * The stored position up to which events have been sent to the webhook. Written before a message is
+ * sent, and after.
  *
  * @param told the key of the last event that was, or need not be
  * @param telling the key of the event that is under way; empty for none

@@ -29,18 +29,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Has events told to the cluster's webhook while there is one. Its one key stands for all of them.
- * What happened before it was set up is not told.
+ * Delivers events to the cluster's webhook. Its one key stands for all of them. What happened
+ * before it was set up is not told.
  */
 public final class WebhookController implements Controller {
 
-    /** Events that are younger may still get others before them. */
+    /** Minimum event age; newer events may still be committed out of order. */
     static final Duration SETTLED = Duration.ofSeconds(2);
 
-    /** More than are kept. */
+    /** Read limit, larger than the number of retained events. */
     private static final int MOST_EVENTS = 4_000;
 
-    /** What would follow from telling it is never told. */
+    /** Events with this reason are never delivered, to avoid a feedback loop. */
     private static final String FAILED = "webhook_failed";
 
     private static final String ROW = "e/webhook";
@@ -90,7 +90,7 @@ public final class WebhookController implements Controller {
                 .orElseGet(() -> write(begun(situation), situation, "the webhook is enabled"));
     }
 
-    /** From the newest event there is. */
+    /** Returns a cursor positioned at the newest event. */
     private static Progress begun(Situation situation) {
         List<Row> events = situation.glance().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
@@ -145,13 +145,13 @@ public final class WebhookController implements Controller {
                         .with(message.get());
     }
 
-    /** There may be more to tell. */
+    /** Advances the cursor and checks for more events immediately. */
     private static Plan passed(Progress progress, Situation situation, String why) {
         return write(progress.taken(situation.time()), situation, why)
                 .lookingAgain(Duration.ofMillis(1));
     }
 
-    /** Told once for all attempts that fail in a row. */
+    /** Records a failure. Consecutive failures emit one event. */
     private static Plan failed(Progress progress, String why, Situation situation) {
         Progress next = progress.failed(situation.time());
         Draft draft = situation.draft();

@@ -1,4 +1,6 @@
-/** Events by HTTP: one after the other, in their order, again until each was taken. */
+/**
+ * Delivers events to the webhook one at a time and in order, retrying each until it is accepted.
+ */
 @NullMarked
 package dev.covey.master.control.webhook;
 

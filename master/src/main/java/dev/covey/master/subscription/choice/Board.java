@@ -3,7 +3,7 @@ package dev.covey.master.subscription.choice;
 import java.util.Set;
 
 /**
- * What a subscription is made from.
+ * The routes, inbounds and overload state from which subscriptions are built.
  *
  * @param busy ids of the inbounds that should get no more users
  */

@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the board of the moment. The topology follows every commit, but is built again only when
- * one of its rows has changed; the loads are read once a second. Safe from any thread.
+ * Caches the current routing snapshot. The topology follows every commit, but is built again only
+ * when one of its rows has changed; the loads are read once a second. Safe from any thread.
  */
 public final class Boards {
 
     private static final Duration LOADS_LAST = Duration.ofSeconds(1);
 
-    /** Where everything stands that a topology is built from. */
+    /** The key prefixes that the topology depends on. */
     private static final List<String> SOURCES =
             List.of(
                     Key.specPrefix(Kind.CLUSTER),
@@ -38,15 +38,15 @@ public final class Boards {
     private volatile @Nullable Kept kept;
 
     /**
-     * The last board.
+     * The cached snapshot.
      *
-     * @param revision of the store that it is up to date with
+     * @param revision the store revision it reflects
      * @param nanos when the loads were read
      */
     private record Kept(Board board, long revision, long nanos) {}
 
     /**
-     * No board yet.
+     * Creates an empty cache.
      *
      * @param self the id of this master's node
      */
@@ -56,7 +56,7 @@ public final class Boards {
         this.self = self;
     }
 
-    /** The board of a view or of a later one. */
+    /** Returns a snapshot at least as recent as the view. */
     public Board at(View view) {
         Kept last = kept;
         return last != null && current(last, view) ? last.board() : renew(view);

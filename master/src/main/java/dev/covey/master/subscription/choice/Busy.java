@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Which inbounds of least-loaded routes carry too much to be given to more users: consistent
- * hashing with bounded loads (Mirrokni, Thorup, Zadimoghaddam 2018). An inbound becomes busy above
- * {@link #ABOVE} times the mean of its route's live inbounds and stays so until it is below {@link
- * #UNTIL} times, so that it does not alternate.
+ * Detects overloaded inbounds of least-loaded routes, so that subscriptions avoid them (consistent
+ * hashing with bounded loads; Mirrokni, Thorup, Zadimoghaddam 2018). To prevent flapping, an
+ * inbound becomes busy above {@link #ABOVE} times its route's mean load and recovers below {@link
+ * #UNTIL} times.
  */
 final class Busy {
 
     /** An inbound with more than this multiple of the mean becomes busy. */
     static final double ABOVE = 1.25;
 
-    /** A busy inbound with less than this multiple of the mean is so no longer. */
+    /** A busy inbound recovers below this multiple of the mean. */
     static final double UNTIL = 1.1;
 
     /** Bytes per second below which nothing is busy: a single user's browsing. */
@@ -26,10 +26,10 @@ final class Busy {
     private Busy() {}
 
     /**
-     * The busy inbounds now.
+     * Returns the ids of the busy inbounds.
      *
-     * @param before those that were
-     * @param load of an inbound, in weighted bytes per second
+     * @param before the previous result
+     * @param load an inbound's load in weighted bytes per second
      */
     static Set<String> of(List<Pool> pools, Set<String> before, ToDoubleFunction<Candidate> load) {
         Set<String> busy = new HashSet<>();

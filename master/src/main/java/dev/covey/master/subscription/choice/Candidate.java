@@ -8,13 +8,13 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 
 /**
- * One inbound of a route.
+ * An inbound that a subscription may offer for its route.
  *
  * @param inbound its id
  * @param node the id of its node
  * @param name the inbound's name
- * @param coefficientMilli of the node: how much heavier than on others a byte weighs here
- * @param live whether users are given it
+ * @param coefficientMilli the node's traffic coefficient, in thousandths
+ * @param live whether it can be offered now
  */
 public record Candidate(
         String inbound,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Chooses one inbound of a route for a user. Pure: the same question has the same answer. */
+/** Deterministically chooses which inbound of a route a user's subscription offers. */
 public final class Choice {
 
     private Choice() {}
@@ -27,9 +27,8 @@ public final class Choice {
     }
 
     /**
-     * Each user has an order of inbounds of their own (rendezvous hashing, Thaler and Ravishankar
-     * 1998) and gets the first that is not busy. So whoever must move is spread over all others,
-     * and nobody else moves.
+     * Picks the first inbound that is not busy in a per-user order (rendezvous hashing, Thaler and
+     * Ravishankar 1998). Displaced users spread evenly, and no one else moves.
      */
     private static Optional<Candidate> leastLoaded(
             List<Candidate> live, long number, Set<String> busy) {
@@ -40,7 +39,7 @@ public final class Choice {
         return live.stream().max(order);
     }
 
-    /** Users in the order of their numbers, inbounds in the order of their ids. */
+    /** Assigns users, by number, to inbounds in id order. */
     private static Candidate roundRobin(Pool pool, long number) {
         List<Candidate> all = pool.candidates();
         long turn = number - 1;
@@ -53,7 +52,7 @@ public final class Choice {
         return pool.live().get((int) Math.floorMod(round, (long) pool.live().size()));
     }
 
-    /** A well mixed number for a pair (the finalizer of SplitMix64, Steele et al. 2014). */
+    /** Hashes a user and an inbound (SplitMix64 finalizer, Steele et al. 2014). */
     private static long score(long number, String inbound) {
         long mixed = number * 0x9E3779B97F4A7C15L;
         for (int i = 0; i < inbound.length(); i++) {

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much traffic of users each node carries, on average over the last two minutes: a short burst
- * is no reason to send users elsewhere. The node counts, not the inbound: two inbounds of one
- * machine share its line. For one thread; made again for each reading.
+ * Averages each node's VPN traffic over two minutes, so that short bursts do not move users. Load
+ * is per node, because its inbounds share one uplink. Single-use; not thread-safe.
  */
 final class Loads {
 
@@ -25,7 +24,7 @@ final class Loads {
         this.telemetry = telemetry;
     }
 
-    /** Bytes per second of the candidate's node times its coefficient; 0 if it tells nothing. */
+    /** Returns the node's bytes per second times its coefficient; 0 without metrics. */
     double of(Candidate candidate) {
         return nodes.computeIfAbsent(candidate.node(), this::mean)
                 * candidate.coefficientMilli()

@@ -4,12 +4,12 @@ import dev.covey.model.RouteSpec;
 import java.util.List;
 
 /**
- * A route with its inbounds.
+ * A route and the inbounds that subscriptions choose from.
  *
  * @param route its id
  * @param name the route's name
  * @param candidates all inbounds, ordered by id
- * @param live those that users are given
+ * @param live those that can be offered now
  */
 public record Pool(
         String route,

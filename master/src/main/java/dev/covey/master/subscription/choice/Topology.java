@@ -32,10 +32,9 @@ public record Topology(String title, String supportUrl, LinkOrigins origins, Lis
     }
 
     /**
-     * The topology as the store has it.
+     * Reads the topology from the store.
      *
-     * @param self the id of the node whose address users are given; where it has gone, another
-     *     master's
+     * @param self id of the node used in subscription URLs; another master is used if it is gone
      */
     public static Topology of(Resources resources, String self) {
         Map<String, Resource<NodeSpec, NodeStatus>> nodes = new HashMap<>();

@@ -1,6 +1,6 @@
 /**
- * Which inbound of each route a user is given. Users keep the one they have while it works and is
- * not busier than the others of its route.
+ * Balances users across the inbounds of each route. A user keeps an inbound while it is healthy and
+ * not overloaded.
  */
 @NullMarked
 package dev.covey.master.subscription.choice;

@@ -7,17 +7,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The forms in which client applications take a subscription. Browsers get a page instead. */
+/** The subscription formats for client apps. Browsers get a page instead. */
 public enum Format {
-    /** Share links, one a line, all in base64: what every application understands. */
+    /** Base64-encoded share links, one per line. Every app supports this. */
     BASE64("base64", "text/plain; charset=utf-8", ".txt"),
-    /** Share links as they are, one a line. */
+    /** Plain share links, one per line. */
     LINKS("links", "text/plain; charset=utf-8", ".txt"),
     /** sing-box as a local proxy. */
     SING_BOX("sing-box", "application/json", ".json"),
     /** sing-box as the VPN of the whole device, for its own applications. */
     SING_BOX_TUN("sing-box-tun", "application/json", ".json"),
-    /** An array of Xray configurations, one a line. */
+    /** An array of Xray configurations, one per entry. */
     XRAY("xray", "application/json", ".json"),
     /** Mihomo, which others call Clash Meta. */
     MIHOMO("mihomo", "text/yaml; charset=utf-8", ".yaml");
@@ -34,7 +34,7 @@ public enum Format {
         this.ending = ending;
     }
 
-    /** The word that asks for it, as in {@code ?format=sing-box}. */
+    /** Returns the query parameter value, as in {@code ?format=sing-box}. */
     public String word() {
         return word;
     }
@@ -44,12 +44,12 @@ public enum Format {
         return mediaType;
     }
 
-    /** How names of its files end. */
+    /** Returns the file extension. */
     public String ending() {
         return ending;
     }
 
-    /** The body; at least one entry. */
+    /** Renders the response body. Requires at least one entry. */
     public byte[] write(List<Entry> entries) {
         return switch (this) {
             case BASE64 -> ShareLinks.base64(entries);
@@ -61,7 +61,7 @@ public enum Format {
         };
     }
 
-    /** The format that a word asks for, whatever its case and with or without hyphens. */
+    /** Parses a format name, ignoring case and hyphens. */
     public static Optional<Format> of(String word) {
         return Arrays.stream(values()).filter(f -> plain(f.word).equals(plain(word))).findFirst();
     }
@@ -70,7 +70,7 @@ public enum Format {
         return word.length() > LONGEST ? "" : word.toLowerCase(Locale.ROOT).replace("-", "");
     }
 
-    /** All words, for people. */
+    /** Returns all format names, for error messages. */
     public static String words() {
         return Arrays.stream(values()).map(Format::word).collect(Collectors.joining(", "));
     }

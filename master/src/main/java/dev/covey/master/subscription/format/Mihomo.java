@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A configuration of Mihomo. It is JSON, of which YAML 1.2 is a superset (yaml.org, 1.2), so no
- * second way of quoting names can go wrong.
+ * Renders a subscription as a Mihomo configuration. It is JSON, of which YAML 1.2 is a superset
+ * (yaml.org, 1.2), so no second way of quoting names can go wrong.
  */
 final class Mihomo {
 

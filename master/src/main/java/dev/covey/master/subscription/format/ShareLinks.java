@@ -20,7 +20,7 @@ public final class ShareLinks {
 
     private ShareLinks() {}
 
-    /** The link of one entry. A notice becomes a link that leads nowhere. */
+    /** Returns an entry's share link. A notice becomes a dummy link. */
     public static String link(Entry entry) {
         return switch (entry) {
             case Server server -> link(server);

@@ -11,9 +11,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whole configurations of sing-box 1.12 and later (typed DNS servers, rule actions). As a proxy it
- * listens on 127.0.0.1:2080 for SOCKS and HTTP and needs no privileges; as a tunnel it also takes
- * the traffic of the whole device, except to private addresses.
+ * Renders a subscription as a configuration for sing-box 1.12 or later. Proxy mode listens on
+ * 127.0.0.1:2080 for SOCKS and HTTP and needs no privileges. Tunnel mode also captures all device
+ * traffic except to private addresses.
  */
 final class SingBox {
 
@@ -120,7 +120,7 @@ final class SingBox {
                 .put("short_id", target.shortId());
     }
 
-    /** Everything goes through the VPN; where there is none, nothing goes anywhere. */
+    /** Routes all traffic through the VPN, or rejects it if there is no server. */
     private static ObjectNode route(ObjectNode config, List<Entry> entries) {
         ObjectNode route = config.putObject("route");
         ArrayNode rules = route.putArray("rules");

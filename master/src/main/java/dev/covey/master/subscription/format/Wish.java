@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What is to be answered: a form for an application, or the page. */
+/** The response that a client asks for: an app's format or the web page. */
 public sealed interface Wish {
 
-    /** A person looks at it. */
+    /** The HTML page for browsers. */
     record Page() implements Wish {}
 
-    /** An application reads it. */
+    /** A configuration file for a VPN app. */
     record File(Format format) implements Wish {}
 
-    /** The word that asks for the page. */
+    /** The format name of the HTML page. */
     String PAGE = "html";
 
-    /** An application by the start of its {@code User-Agent}, and what it understands best. */
+    /** Maps a {@code User-Agent} prefix to the app's preferred format. */
     record Application(Pattern start, Format format) {}
 
-    /** The first that fits wins; whoever is not here understands share links. */
+    /** The first match wins; unlisted apps get share links. */
     List<Application> APPLICATIONS =
             List.of(
                     application("SFA|SFI|SFM|SFT", Format.SING_BOX_TUN),
@@ -30,8 +30,8 @@ public sealed interface Wish {
                             Format.MIHOMO));
 
     /**
-     * What a request asks for: the parameter {@code format} wins over {@code Accept}, and that over
-     * {@code User-Agent}. Absent if the parameter is a word that there is not.
+     * Negotiates the format from the {@code format} parameter, then {@code Accept}, then {@code
+     * User-Agent}. Empty if the parameter is unknown.
      */
     static Optional<Wish> of(
             Optional<String> format, Optional<String> accept, Optional<String> userAgent) {

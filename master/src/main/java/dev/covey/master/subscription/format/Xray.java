@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An array of whole Xray configurations, one an entry, each with its name in {@code remarks}. Each
- * listens on 127.0.0.1:10808 for SOCKS and HTTP and sends everything to its server.
+ * Renders a subscription as an array of Xray configurations, one per entry, named in {@code
+ * remarks}. Each listens on 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
  */
 final class Xray {
 

@@ -1,4 +1,4 @@
-/** The forms of a subscription, and which one an application asks for. */
+/** Negotiates and renders subscription formats for VPN apps. */
 @NullMarked
 package dev.covey.master.subscription.format;
 

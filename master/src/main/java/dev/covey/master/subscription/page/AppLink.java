@@ -2,7 +2,7 @@ package dev.covey.master.subscription.page;
 
 import dev.covey.master.subscription.format.ShareLinks;
 
-/** Links by which applications take over a subscription: each has a scheme of its own. */
+/** Deep links that import a subscription into popular VPN apps. */
 enum AppLink {
     SING_BOX("sing-box"),
     V2RAYNG("v2rayNG"),

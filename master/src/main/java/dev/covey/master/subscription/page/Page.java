@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** Writes the page: one file, without scripts, images or anything else to fetch. */
+/** Renders the subscription page as one self-contained HTML file without scripts. */
 public final class Page {
 
     /** The content security policy under which it must be served: its own style, nothing else. */
@@ -123,7 +123,7 @@ public final class Page {
         page.append("<p class=\"link\"><code>").append(escaped(text)).append("</code></p>\n");
     }
 
-    /** Only addresses that a browser opens as a page or a letter; anything else stays text. */
+    /** Links the support URL only if its scheme is safe; otherwise shows it as text. */
     private static void support(StringBuilder page, String url) {
         page.append("<p class=\"support\">");
         if (url.matches("(?i)(https?://|mailto:|tg:).+")) {
@@ -143,7 +143,7 @@ public final class Page {
         page.append("<dt>").append(term).append("</dt><dd>").append(html).append("</dd>\n");
     }
 
-    /** Text as it may stand in HTML, within an element or a quoted attribute. */
+    /** Escapes text for HTML content or a quoted attribute. */
     static String escaped(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")

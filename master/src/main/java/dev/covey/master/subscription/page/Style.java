@@ -1,6 +1,6 @@
 package dev.covey.master.subscription.page;
 
-/** How the page looks: one narrow column, in the colours that the device prefers. */
+/** The CSS of the subscription page. */
 final class Style {
 
     static final String SHEET =

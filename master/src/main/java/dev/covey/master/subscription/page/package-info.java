@@ -1,4 +1,4 @@
-/** The page that a person sees who opens a subscription in a browser. */
+/** Renders the page that users see when they open their subscription in a browser. */
 @NullMarked
 package dev.covey.master.subscription.page;
 

@@ -7,8 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How a user's account stands, told from what was counted and the time, not from the status that
- * follows them a moment later.
+ * A user's usage and expiry, computed from the counters because the stored status lags.
  *
  * @param upload bytes that count against the limit, from the user
  * @param download bytes that count against the limit, to the user
@@ -30,9 +29,7 @@ public record Account(
                 spec.expiresAt());
     }
 
-    /**
-     * What counts against the limit is weighted and reset as a whole; its parts keep their ratio.
-     */
+    /** Returns the upload part of the weighted usage, using the raw upload ratio. */
     private static long share(long used, Counter counter) {
         double both = (double) counter.up() + counter.down();
         return both <= 0 ? 0 : Math.clamp(Math.round(used * (counter.up() / both)), 0, used);

@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Locale;
 
-/** Bytes and days as users read them. */
+/** Formats byte counts and dates for VPN users. */
 public final class Amounts {
 
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
     private Amounts() {}
 
-    /** {@code 1.5 GB}: decimal units, as traffic is sold. */
+    /** Formats bytes in decimal units, such as {@code 1.5 GB}. */
     public static String bytes(long count) {
         double amount = count;
         int unit = 0;
@@ -23,7 +23,7 @@ public final class Amounts {
         return digits.replaceFirst("\\.0$", "") + " " + UNITS[unit];
     }
 
-    /** {@code 2030-01-31}, in UTC. */
+    /** Formats a UTC date, such as {@code 2030-01-31}. */
     public static String day(Instant moment) {
         return moment.atZone(ZoneOffset.UTC).toLocalDate().toString();
     }

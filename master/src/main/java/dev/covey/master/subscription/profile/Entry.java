@@ -1,9 +1,9 @@
 package dev.covey.master.subscription.profile;
 
-/** One line in the user's application. */
+/** One item in the server list of a user's VPN app: a server or a notice. */
 public sealed interface Entry {
 
-    /** What the user reads; unique within a subscription. */
+    /** Returns the display name, unique within a subscription. */
     String name();
 
     /**
@@ -20,6 +20,6 @@ public sealed interface Entry {
         }
     }
 
-    /** No server, but the reason why there is none. */
+    /** A placeholder that explains why there is no server. */
     record Notice(String name) implements Entry {}
 }

@@ -4,18 +4,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Gives each line a name of its own: what is taken gets a number in parentheses. For one thread.
- */
+/** Makes the names in a profile unique by appending a number. For one thread. */
 public final class Names {
 
-    /** The group in which a person chooses a line. */
+    /** The group for selecting a server manually. */
     public static final String CHOICE = "Servers";
 
-    /** The group that takes the fastest line. */
+    /** The group that selects the fastest server. */
     public static final String FASTEST = "Fastest";
 
-    /** What goes past the VPN. */
+    /** The outbound that bypasses the VPN. */
     public static final String DIRECT = "direct";
 
     // The first three are ours, the rest have a meaning of their own in Mihomo.
@@ -33,7 +31,7 @@ public final class Names {
 
     private final Set<String> taken = new HashSet<>(RESERVED);
 
-    /** The name itself, or with the least number that makes it unique. */
+    /** Returns the name, with the lowest numeric suffix needed to make it unique. */
     public String unique(String name) {
         String free = name;
         for (int i = 2; !taken.add(free); i++) {

@@ -32,7 +32,7 @@ public record Profile(
         return urls.primary();
     }
 
-    /** The user's name and state, nothing that opens anything. */
+    /** Omits all secrets. */
     @Override
     public String toString() {
         return "Profile[" + user + ", " + account.state() + "]";

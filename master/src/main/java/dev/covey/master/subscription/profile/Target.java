@@ -13,13 +13,13 @@ import dev.covey.model.NodeSpec;
  */
 public record Target(String host, int port, String serverName, String publicKey, String shortId) {
 
-    /** What clients pretend to be: the commonest browser. */
+    /** The TLS fingerprint that clients imitate. */
     public static final String FINGERPRINT = "chrome";
 
-    /** How VLESS hides TLS inside of TLS; the cores' accounts have the same. */
+    /** The VLESS flow that hides nested TLS. Must match the accounts in the VPN core. */
     public static final String FLOW = "xtls-rprx-vision";
 
-    /** The target that an inbound on a node is. */
+    /** Returns the endpoint of an inbound on a node. */
     public static Target of(NodeSpec node, InboundSpec inbound) {
         return new Target(
                 node.publicAddress(),

@@ -1,6 +1,5 @@
 /**
- * What a subscription says, whatever its form: whose it is, how the account stands, and the servers
- * or one notice in their place.
+ * The format-independent content of a subscription: user, account state, and servers or a notice.
  */
 @NullMarked
 package dev.covey.master.subscription.profile;

@@ -4,7 +4,7 @@ import io.nayuki.qrcodegen.DataTooLongException;
 import io.nayuki.qrcodegen.QrCode;
 import java.util.Optional;
 
-/** Draws QR codes. */
+/** Renders QR codes as SVG for the subscription page. */
 public final class QrSvg {
 
     /** The quiet zone that ISO/IEC 18004 asks for, in modules. */

@@ -23,10 +23,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Several members on one log, driven step by step. At first nobody leads. What is proposed to the
- * leader is committed and applied at once by all members that can be reached, unless {@link #hold}
- * was called. Callbacks run on the thread that drives or proposes, after the step is done. Safe for
- * use by many threads.
+ * Simulates a replicated store for tests, which control elections, partitions and commits step by
+ * step. There is no leader at first. Proposals are committed and applied immediately on all
+ * reachable members, unless {@link #hold} was called. Callbacks run on the calling thread after
+ * each step. Thread-safe.
  */
 public final class MemoryCluster {
 
@@ -40,10 +40,10 @@ public final class MemoryCluster {
     /** What the leader has proposed and could still be committed. */
     private final Deque<Entry> pending = new ArrayDeque<>();
 
-    /** What members proposed that could not reach the others. */
+    /** Proposals from partitioned members. */
     private final List<Entry> stranded = new ArrayList<>();
 
-    /** What is to be told once the lock is free. */
+    /** Callbacks to run after the lock is released. */
     private final List<Runnable> outbox = new ArrayList<>();
 
     private Optional<String> leader = Optional.empty();
@@ -67,7 +67,7 @@ public final class MemoryCluster {
         return new MemoryCluster(List.of(names), Runnable::run);
     }
 
-    /** Adds a member that has nothing, does not vote, and cannot be reached until it is healed. */
+    /** Adds an empty, non-voting member, which is partitioned until healed. */
     public void add(String name) {
         step(
                 () -> {
@@ -77,12 +77,12 @@ public final class MemoryCluster {
                 });
     }
 
-    /** Says who counts for majorities from now on; at first everybody does. */
+    /** Sets the voters; initially all members vote. */
     public void vote(Set<String> names) {
         step(() -> voters = Set.copyOf(names));
     }
 
-    /** The door of a member. */
+    /** Returns a member's store. */
     public MemoryStore store(String name) {
         return new MemoryStore(this, replica(name));
     }
@@ -93,8 +93,8 @@ public final class MemoryCluster {
     }
 
     /**
-     * Makes a member lead in a new term and has it claim. What the leader before had under way
-     * survives if that leader can be reached, else it is lost.
+     * Makes a member the leader in a new term and proposes its claim. The old leader's pending
+     * proposals survive only if it is reachable.
      *
      * @throws IllegalStateException if the member cannot reach a majority
      */
@@ -129,8 +129,8 @@ public final class MemoryCluster {
     }
 
     /**
-     * Has a member begin again: until it hears from the others it neither leads nor knows who does.
-     * If it led, nobody does until the next is elected.
+     * Restarts a member, which forgets the leader until it hears from the others. If it was the
+     * leader, there is none until the next election.
      */
     public void restart(String name) {
         act(
@@ -174,7 +174,7 @@ public final class MemoryCluster {
                 });
     }
 
-    /** A member goes on alone with a state; who is healed later gets a copy of what it has. */
+    /** Forces a recovery with one member and the given state; members healed later copy it. */
     public void goOnAlone(String name, KeySpace state) {
         act(
                 () -> {
@@ -192,12 +192,12 @@ public final class MemoryCluster {
         step(() -> committed = Incarnation.next(committed));
     }
 
-    /** From now on nothing is committed by itself. */
+    /** Suspends automatic commits. */
     public void hold() {
         step(() -> held = true);
     }
 
-    /** Commits everything that waits, and from now on everything at once. */
+    /** Commits all pending proposals and resumes automatic commits. */
     public void release() {
         act(
                 () -> {
@@ -216,7 +216,7 @@ public final class MemoryCluster {
         return step(pending::size);
     }
 
-    /** Loses everything that waits: never committed, and answered with unknown. */
+    /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
         act(
                 () -> {
@@ -228,8 +228,7 @@ public final class MemoryCluster {
     }
 
     /**
-     * Answers with unknown what a member has proposed and nobody could confirm. It may still be
-     * committed later.
+     * Times out a member's pending proposals with an unknown outcome. They may still commit later.
      */
     public void expire(String name) {
         act(
@@ -239,7 +238,7 @@ public final class MemoryCluster {
                                 .forEach(entry -> tell(entry, entry.unknown())));
     }
 
-    /** Commits as many further proposals without telling: they are answered with unknown. */
+    /** Reports the outcome of the next {@code count} committed proposals as unknown. */
     public void loseAnswers(int count) {
         step(() -> answersToLose = count);
     }
@@ -353,7 +352,7 @@ public final class MemoryCluster {
                 });
     }
 
-    /** Does something under the lock, and tells what came of it after. */
+    /** Runs an action under the lock, then runs the callbacks that it queued. */
     private <T> T step(Supplier<T> action) {
         List<Runnable> told = List.of();
         lock.lock();

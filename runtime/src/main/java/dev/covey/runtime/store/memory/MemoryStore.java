@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** The door of one member of a {@link MemoryCluster}. Safe for use by many threads. */
+/**
+ * The in-memory {@link Store} of one member of a {@link MemoryCluster}, for tests and simulations.
+ * Thread-safe.
+ */
 public final class MemoryStore implements Store, Leadership {
 
     private final MemoryCluster cluster;
@@ -37,7 +40,7 @@ public final class MemoryStore implements Store, Leadership {
         return cluster.store(node);
     }
 
-    /** The members that this one belongs to, to play tricks on them. */
+    /** Returns this member's cluster, for injecting faults. */
     public MemoryCluster cluster() {
         return cluster;
     }

@@ -8,7 +8,7 @@ import dev.covey.runtime.store.Watches;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** One simulated member: what it has applied, and who it believes leads. */
+/** The state of one {@link MemoryCluster} member: its applied keys, term and known leader. */
 final class Replica {
     final String name;
     final Watches watches;

@@ -1,10 +1,9 @@
 /**
- * A store of several members in one object, on a simulated replicated log.
+ * A deterministic in-memory store on a simulated replicated log, for tests and simulations.
  *
- * <p>{@link dev.covey.runtime.store.memory.MemoryCluster} is told step by step who leads, who is
- * cut off, what is committed and which answers are lost; each {@link
- * dev.covey.runtime.store.memory.MemoryStore} is the door of one member. There are no threads, no
- * clock and no chance in it, so a test or a simulation sees the same each time.
+ * <p>Tests use {@link dev.covey.runtime.store.memory.MemoryCluster} to control elections,
+ * partitions, commits and lost responses. Each {@link dev.covey.runtime.store.memory.MemoryStore}
+ * gives access to one member. There are no threads, clocks or randomness.
  */
 @NullMarked
 package dev.covey.runtime.store.memory;
