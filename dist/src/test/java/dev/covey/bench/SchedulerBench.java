@@ -72,7 +72,7 @@ final class SchedulerBench {
                         kind == 0 ? Set.of(8_000 + number / 10 % 50) : Set.of(),
                         kind == 3,
                         false,
-                        new InstanceSpec.Wish("", zone, apart, ""),
+                        new InstanceSpec.Placement("", zone, apart, ""),
                         Set.of());
         if (scheduler.place(need).isEmpty()) {
             throw new IllegalStateException(scheduler.why(need));

@@ -19,14 +19,14 @@ public record AcmeSettings(String directory, String email, Instant since) {
     public static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
     public AcmeSettings {
-        Check.text("directory", directory, 9, 255);
-        Check.that(
+        FieldChecks.text("directory", directory, 9, 255);
+        FieldChecks.that(
                 directory.matches("(https|acme)://[!-~]+"),
                 "directory",
                 "the URL of an ACME directory, such as " + LETS_ENCRYPT,
                 directory);
-        Check.text("email", email, 0, 255);
-        Check.that(
+        FieldChecks.text("email", email, 0, 255);
+        FieldChecks.that(
                 email.isEmpty() || email.matches("[^\\s@,?&]+@[^\\s@,?&]+"),
                 "email",
                 "an address such as anna@example.org",

@@ -9,15 +9,15 @@ package dev.covey.model;
  * @param detail one line without secrets
  */
 public record AuditSpec(String actor, String action, String subject, String detail)
-        implements Spec {
+        implements ResourceSpec {
 
     /** Id suffix of entries caused by unauthenticated clients. They never evict other entries. */
     public static final String ANONYMOUS_ID_SUFFIX = "-anon";
 
     public AuditSpec {
-        Check.text("actor", actor, 1, 128);
-        Check.text("action", action, 1, 63);
-        Check.text("subject", subject, 0, 128);
-        Check.text("detail", detail, 0, 500);
+        FieldChecks.text("actor", actor, 1, 128);
+        FieldChecks.text("action", action, 1, 63);
+        FieldChecks.text("subject", subject, 0, 128);
+        FieldChecks.text("detail", detail, 0, 500);
     }
 }

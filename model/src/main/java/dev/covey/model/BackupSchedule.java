@@ -18,14 +18,14 @@ public record BackupSchedule(
         String to,
         int everyHours,
         int keep,
-        Sealed passphrase,
+        SealedSecret passphrase,
         Optional<BucketAccess> access) {
 
     /** The prefix of S3 destinations. */
     public static final String BUCKET = "s3://";
 
     /** The default AWS region, also used for services without regions. */
-    public static final String USUAL_REGION = "us-east-1";
+    public static final String DEFAULT_REGION = "us-east-1";
 
     /** The type of the backup operation. */
     public static final String OPERATION = "backup";
@@ -37,16 +37,16 @@ public record BackupSchedule(
     public static final String SECRET_KEY = "#backups.secretKey";
 
     /** The maximum interval: two weeks, half the retention period of operations. */
-    public static final int MOST_HOURS = 14 * 24;
+    public static final int MAX_HOURS = 14 * 24;
 
     /** Maximum number of backups to retain. */
-    public static final int MOST_KEPT = 1000;
+    public static final int MAX_KEPT = 1000;
 
     public BackupSchedule {
-        place("to", to);
-        Check.range("everyHours", everyHours, 0, MOST_HOURS);
-        Check.range("keep", keep, 1, MOST_KEPT);
-        Check.that(
+        checkDestination("to", to);
+        FieldChecks.range("everyHours", everyHours, 0, MAX_HOURS);
+        FieldChecks.range("keep", keep, 1, MAX_KEPT);
+        FieldChecks.that(
                 access.isPresent() == to.startsWith(BUCKET),
                 "to",
                 "a directory, or a bucket with its access key",
@@ -59,10 +59,10 @@ public record BackupSchedule(
     }
 
     /** Validates that a destination is an absolute directory path or a bucket URL. */
-    public static void place(String field, String to) {
-        Check.text(field, to, 1, 512);
+    public static void checkDestination(String field, String to) {
+        FieldChecks.text(field, to, 1, 512);
         boolean bucket = to.matches("s3://[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/[A-Za-z0-9._/-]*)?");
-        Check.that(
+        FieldChecks.that(
                 bucket || to.startsWith("/"),
                 field,
                 "a directory such as /mnt/backups, or s3://BUCKET/PREFIX",
@@ -75,17 +75,17 @@ public record BackupSchedule(
      * @param endpoint URL of the S3 service
      * @param region used to sign requests
      */
-    public record BucketAccess(String endpoint, String region, String accessKey, Sealed secretKey) {
+    public record BucketAccess(String endpoint, String region, String accessKey, SealedSecret secretKey) {
 
         public BucketAccess {
-            Check.text("endpoint", endpoint, 8, 255);
-            Check.that(
+            FieldChecks.text("endpoint", endpoint, 8, 255);
+            FieldChecks.that(
                     endpoint.matches("https?://[A-Za-z0-9.:\\[\\]-]+/?"),
                     "endpoint",
                     "a URL such as https://s3.example.org",
                     endpoint);
-            Check.text("region", region, 1, 63);
-            Check.text("accessKey", accessKey, 1, 128);
+            FieldChecks.text("region", region, 1, 63);
+            FieldChecks.text("accessKey", accessKey, 1, 128);
         }
     }
 }

@@ -28,12 +28,12 @@ public record ClientPolicy(
             "((%1$s\\.){3}%1$s|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7})(/%1$s)?".formatted(NUMBER);
 
     public ClientPolicy {
-        Check.range("requestTimeoutSeconds", requestTimeoutSeconds, 1, 3600);
-        Check.range("maxConnectionsPerClient", maxConnectionsPerClient, 0, 1_000_000);
-        Check.most("trustedProxies", trustedProxies.size(), MAX_TRUSTED_PROXIES);
+        FieldChecks.range("requestTimeoutSeconds", requestTimeoutSeconds, 1, 3600);
+        FieldChecks.range("maxConnectionsPerClient", maxConnectionsPerClient, 0, 1_000_000);
+        FieldChecks.maxCount("trustedProxies", trustedProxies.size(), MAX_TRUSTED_PROXIES);
         for (String proxy : trustedProxies) {
             String text = String.valueOf(proxy);
-            Check.that(
+            FieldChecks.that(
                     isRange(text),
                     "trustedProxies",
                     "an IP address or a range such as 192.0.2.0/24",

@@ -10,20 +10,20 @@ public record CloudServerSpec(
         boolean running,
         List<PublishedPort> ports,
         Optional<Owner> owner,
-        Setting setting)
+        LaunchSettings setting)
         implements InstanceSpec {
 
     private static final int MAX_NAME_LENGTH = 255;
 
     /** Creates the template of an elastic cluster's servers. */
-    public CloudServerSpec(String image, String flavor, Setting setting) {
+    public CloudServerSpec(String image, String flavor, LaunchSettings setting) {
         this(image, flavor, true, List.of(), Optional.empty(), setting);
     }
 
     public CloudServerSpec {
-        Check.that(setting.isAbroad(), "cloud", "the id of a cloud", "none");
-        Check.text("image", image, 1, MAX_NAME_LENGTH);
-        Check.text("flavor", flavor, 1, MAX_NAME_LENGTH);
+        FieldChecks.that(setting.runsInCloud(), "cloud", "the id of a cloud", "none");
+        FieldChecks.text("image", image, 1, MAX_NAME_LENGTH);
+        FieldChecks.text("flavor", flavor, 1, MAX_NAME_LENGTH);
         ports = List.copyOf(ports);
     }
 
@@ -33,7 +33,7 @@ public record CloudServerSpec(
     }
 
     /** Returns a running copy with other user data. */
-    public CloudServerSpec started(Sealed userData) {
+    public CloudServerSpec started(SealedSecret userData) {
         return new CloudServerSpec(image, flavor, true, ports, owner, setting.with(userData));
     }
 

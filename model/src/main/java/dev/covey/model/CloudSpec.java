@@ -16,15 +16,15 @@ public record CloudSpec(
         String authUrl,
         String region,
         Account account,
-        Sealed secret,
+        SealedSecret secret,
         String authorities,
         String network,
         String publicNetwork,
         String dnsZone)
-        implements Spec {
+        implements ResourceSpec {
 
-    private static final int LONGEST = 255;
-    private static final int LONGEST_PEM = 64 * 1024;
+    private static final int MAX_LENGTH = 255;
+    private static final int MAX_PEM = 64 * 1024;
 
     /**
      * The OpenStack identity that Covey logs in with.
@@ -35,10 +35,10 @@ public record CloudSpec(
      */
     public record Account(String user, String domain, String project) {
         public Account {
-            Check.text("user", user, 1, LONGEST);
-            Check.text("domain", domain, 0, LONGEST);
-            Check.text("project", project, 0, LONGEST);
-            Check.that(
+            FieldChecks.text("user", user, 1, MAX_LENGTH);
+            FieldChecks.text("domain", domain, 0, MAX_LENGTH);
+            FieldChecks.text("project", project, 0, MAX_LENGTH);
+            FieldChecks.that(
                     domain.isEmpty() == project.isEmpty(),
                     "project",
                     "a project with its domain, or neither for an application credential",
@@ -47,16 +47,16 @@ public record CloudSpec(
     }
 
     public CloudSpec {
-        Check.text("authUrl", authUrl, 8, LONGEST);
-        Check.that(
+        FieldChecks.text("authUrl", authUrl, 8, MAX_LENGTH);
+        FieldChecks.that(
                 authUrl.matches("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?"),
                 "authUrl",
                 "a URL such as https://cloud.example.org:5000/v3",
                 authUrl);
-        Check.text("region", region, 0, LONGEST);
-        Check.that(authorities.length() <= LONGEST_PEM, "caCertificate", "at most 64 KiB", "more");
-        Check.text("network", network, 1, LONGEST);
-        Check.text("publicNetwork", publicNetwork, 0, LONGEST);
-        Check.text("dnsZone", dnsZone, 0, LONGEST);
+        FieldChecks.text("region", region, 0, MAX_LENGTH);
+        FieldChecks.that(authorities.length() <= MAX_PEM, "caCertificate", "at most 64 KiB", "more");
+        FieldChecks.text("network", network, 1, MAX_LENGTH);
+        FieldChecks.text("publicNetwork", publicNetwork, 0, MAX_LENGTH);
+        FieldChecks.text("dnsZone", dnsZone, 0, MAX_LENGTH);
     }
 }

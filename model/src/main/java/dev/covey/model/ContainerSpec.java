@@ -18,12 +18,12 @@ public record ContainerSpec(
         String flavor,
         boolean running,
         List<String> command,
-        Map<String, Sealed> environment,
+        Map<String, SealedSecret> environment,
         List<PublishedPort> ports,
-        Wish wish,
+        Placement wish,
         InstanceClass kind,
         Optional<Owner> owner,
-        Setting setting)
+        LaunchSettings setting)
         implements InstanceSpec {
 
     static final int MAX_TEXT_LENGTH = 4096;
@@ -36,11 +36,11 @@ public record ContainerSpec(
             String flavor,
             boolean running,
             List<String> command,
-            Map<String, Sealed> environment,
+            Map<String, SealedSecret> environment,
             List<PublishedPort> ports,
-            Wish wish,
+            Placement placement,
             InstanceClass kind,
-            Setting setting) {
+            LaunchSettings setting) {
         this(
                 image,
                 flavor,
@@ -48,34 +48,34 @@ public record ContainerSpec(
                 command,
                 environment,
                 ports,
-                wish,
+                placement,
                 kind,
                 Optional.empty(),
                 setting);
     }
 
     public ContainerSpec {
-        Check.that(!setting.isAbroad(), "cloud", "none for a container", setting.cloud());
-        Check.id("image", image);
-        Check.id("flavor", flavor);
+        FieldChecks.that(!setting.runsInCloud(), "cloud", "none for a container", setting.cloud());
+        FieldChecks.id("image", image);
+        FieldChecks.id("flavor", flavor);
         command = List.copyOf(command);
-        Check.most("command", command.size(), MAX_ENTRIES);
+        FieldChecks.maxCount("command", command.size(), MAX_ENTRIES);
         command.forEach(
                 word ->
-                        Check.that(
+                        FieldChecks.that(
                                 InstanceSpec.isText(word),
                                 "command",
                                 "arguments of at most 4096 characters without NUL",
                                 "another"));
         environment = Map.copyOf(environment);
-        Check.most("environment", environment.size(), MAX_ENTRIES);
+        FieldChecks.maxCount("environment", environment.size(), MAX_ENTRIES);
         for (String name : environment.keySet()) {
             boolean plain = name.matches("[A-Za-z_][A-Za-z0-9_]{0,127}");
-            Check.that(plain, "environment", "names of letters, digits and _", name);
+            FieldChecks.that(plain, "environment", "names of letters, digits and _", name);
         }
         ports = List.copyOf(ports);
-        Check.most("ports", ports.size(), MAX_PORTS);
-        Check.that(
+        FieldChecks.maxCount("ports", ports.size(), MAX_PORTS);
+        FieldChecks.that(
                 ports.stream().map(PublishedPort::outside).distinct().count() == ports.size(),
                 "ports",
                 "unique worker ports",
@@ -89,8 +89,8 @@ public record ContainerSpec(
     }
 
     /** Returns a running copy with an additional variable. */
-    public ContainerSpec started(String variable, Sealed value) {
-        Map<String, Sealed> more = new HashMap<>(environment);
+    public ContainerSpec started(String variable, SealedSecret value) {
+        Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
         return new ContainerSpec(
                 image, flavor, true, command, more, ports, wish, kind, owner, setting);

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * @param secret the key in base64, sealed
  */
 public record DnsName(
-        String name, Endpoint server, String keyName, String algorithm, Sealed secret) {
+        String name, HostPort server, String keyName, String algorithm, SealedSecret secret) {
 
     /** The default DNS port. */
     public static final int PORT = 53;
 
-    private static final int LONGEST = 180;
+    private static final int MAX_LENGTH = 180;
 
     private static final Pattern NAME =
             Pattern.compile(
@@ -30,12 +30,12 @@ public record DnsName(
 
     public DnsName {
         check("name", name);
-        Check.that(
+        FieldChecks.that(
                 KEY_NAME.matcher(keyName).matches() && !keyName.contains(".."),
                 "keyName",
                 "the name of the key on the DNS server",
                 keyName);
-        Check.that(
+        FieldChecks.that(
                 ALGORITHM.matcher(algorithm).matches(),
                 "algorithm",
                 "hmac-sha256, hmac-sha384 or hmac-sha512",
@@ -54,8 +54,8 @@ public record DnsName(
 
     /** Validates that a name is fully qualified and short enough to prepend a label. */
     public static void check(String field, String name) {
-        Check.that(
-                name.length() <= LONGEST && NAME.matcher(name).matches(),
+        FieldChecks.that(
+                name.length() <= MAX_LENGTH && NAME.matcher(name).matches(),
                 field,
                 "a full DNS name in lower case, such as covey.example.org",
                 name);

@@ -10,7 +10,7 @@ public record DnsZone(String name, int port) {
 
     public DnsZone {
         DnsName.check("name", name);
-        Check.port("port", port);
+        FieldChecks.port("port", port);
     }
 
     /** Returns the name that resolves to the active master. */

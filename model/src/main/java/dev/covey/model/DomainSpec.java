@@ -11,12 +11,12 @@ import java.util.Optional;
  */
 public record DomainSpec(
         String cluster, Optional<AcmeSettings> acme, Optional<Certificate> certificate)
-        implements Spec {
+        implements ResourceSpec {
 
     /** The type of the operation that obtains the certificate. */
     public static final String OPERATION = "domain-certificate";
 
-    private static final int LONGEST_CHAIN = 64 * 1024;
+    private static final int MAX_CHAIN = 64 * 1024;
 
     /**
      * A certificate with its key.
@@ -24,14 +24,14 @@ public record DomainSpec(
      * @param chain in PEM, the domain's own certificate first
      * @param key in PEM; sealed for the domain's row
      */
-    public record Certificate(String chain, Sealed key) {
+    public record Certificate(String chain, SealedSecret key) {
         public Certificate {
-            Check.that(chain.length() <= LONGEST_CHAIN, "certificate", "at most 64 KiB", "more");
+            FieldChecks.that(chain.length() <= MAX_CHAIN, "certificate", "at most 64 KiB", "more");
         }
     }
 
     public DomainSpec {
-        Check.id("cluster", cluster);
+        FieldChecks.id("cluster", cluster);
     }
 
     /** Returns a copy with the given certificate. */

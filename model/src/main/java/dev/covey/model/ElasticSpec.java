@@ -21,8 +21,8 @@ import java.util.OptionalInt;
 public record ElasticSpec(
         InstanceSpec member,
         int version,
-        Scale scale,
-        Entrance entrance,
+        ScalingPolicy scale,
+        ListenerSpec entrance,
         Rollout rollout,
         String dnsName,
         Optional<Bastion> bastion,
@@ -36,8 +36,8 @@ public record ElasticSpec(
      */
     public record Vpn(String route, String masquerade, boolean blockTorrents) {
         public Vpn {
-            Check.id("vpnRoute", route);
-            Endpoint.parse("masquerade", masquerade, 443);
+            FieldChecks.id("vpnRoute", route);
+            HostPort.parse("masquerade", masquerade, 443);
         }
     }
 
@@ -53,40 +53,40 @@ public record ElasticSpec(
         public static final int SSH = 22;
 
         public Bastion {
-            port.ifPresent(number -> Check.port("bastionPort", number));
+            port.ifPresent(number -> FieldChecks.port("bastionPort", number));
         }
     }
 
     /** Creates a spec without a custom DNS name, bastion or VPN settings. */
     public ElasticSpec(
-            InstanceSpec member, int version, Scale scale, Entrance entrance, Rollout rollout) {
-        this(member, version, scale, entrance, rollout, "", Optional.empty(), Optional.empty());
+            InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, Rollout rollout) {
+        this(member, version, policy, spec, rollout, "", Optional.empty(), Optional.empty());
     }
 
     public ElasticSpec {
-        Check.range("version", version, 1, Integer.MAX_VALUE);
-        Check.that(
+        FieldChecks.range("version", version, 1, Integer.MAX_VALUE);
+        FieldChecks.that(
                 dnsName.isEmpty() || dnsName.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
                 "dnsName",
                 "one label, such as shop; for a full domain name, use 'covey cluster domain add'",
                 dnsName);
-        Check.that(
+        FieldChecks.that(
                 bastion.isEmpty() || !member.setting().keypair().isEmpty(),
                 "keypair",
                 "a key pair for logging in to the bastion",
                 "none");
-        Check.that(
+        FieldChecks.that(
                 bastion.isEmpty() || !member.setting().network().isEmpty(),
                 "backendNetwork",
                 "a network for the bastion to connect to",
                 "none");
         // VPN workers have no load balancer, so only they can omit its ports.
-        Check.that(
+        FieldChecks.that(
                 vpn.isPresent() || (entrance.port().isPresent() && entrance.inside().isPresent()),
                 "port",
                 "a port",
                 "none");
-        Check.that(
+        FieldChecks.that(
                 member.ports().isEmpty(),
                 "ports",
                 "none: ports are allocated per instance",
@@ -94,13 +94,13 @@ public record ElasticSpec(
     }
 
     /** Returns whether the instances are cloud servers rather than containers on workers. */
-    public boolean isAbroad() {
-        return member.isAbroad();
+    public boolean runsInCloud() {
+        return member.runsInCloud();
     }
 
     /** Returns whether load balancers on workers route traffic to the instances. */
-    public boolean isFronted() {
-        return !isAbroad() && vpn.isEmpty();
+    public boolean usesWorkerBalancers() {
+        return !runsInCloud() && vpn.isEmpty();
     }
 
     /** Returns a copy with another version number. */
@@ -110,11 +110,11 @@ public record ElasticSpec(
 
     /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
     public ElasticSpec rolledBack(int number, InstanceSpec earlier) {
-        Setting setting = earlier.setting();
+        LaunchSettings setting = earlier.setting();
         Optional<Bastion> kept =
                 bastion.filter(_ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
         return new ElasticSpec(
-                earlier, number, scale, entrance, rollout.whole(), dnsName, kept, vpn);
+                earlier, number, scale, entrance, rollout.withoutCanary(), dnsName, kept, vpn);
     }
 
     /**
@@ -130,7 +130,7 @@ public record ElasticSpec(
      *     end
      * @param clients what load balancers on workers accept from clients
      */
-    public record Entrance(
+    public record ListenerSpec(
             OptionalInt port,
             OptionalInt inside,
             Protocol protocol,
@@ -149,31 +149,31 @@ public record ElasticSpec(
             TCP
         }
 
-        public Entrance {
-            port.ifPresent(number -> Check.port("port", number));
-            inside.ifPresent(number -> Check.port("instancePort", number));
-            Check.that(
+        public ListenerSpec {
+            port.ifPresent(number -> FieldChecks.port("port", number));
+            inside.ifPresent(number -> FieldChecks.port("instancePort", number));
+            FieldChecks.that(
                     healthPath.isEmpty() || healthPath.matches("/[!-~&&[^\"'\\\\#]]{0,254}"),
                     "healthPath",
                     "a path such as /health",
                     healthPath);
-            Check.that(
+            FieldChecks.that(
                     healthPath.isEmpty() || protocol == Protocol.HTTP,
                     "healthPath",
                     "none with protocol tcp",
                     healthPath);
-            Check.port("tlsPort", tlsPort);
-            Check.that(
+            FieldChecks.port("tlsPort", tlsPort);
+            FieldChecks.that(
                     !port.equals(OptionalInt.of(tlsPort)),
                     "tlsPort",
                     "a port other than " + tlsPort,
                     tlsPort);
-            Check.that(
+            FieldChecks.that(
                     !onlyTls || protocol == Protocol.HTTP,
                     "onlyTls",
                     "false with protocol tcp",
                     onlyTls);
-            Check.range("drainSeconds", drainSeconds, 0, 3600);
+            FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             // Missing in rows that earlier versions wrote.
             clients = Objects.requireNonNullElse(clients, ClientPolicy.DEFAULT);
         }
@@ -210,7 +210,7 @@ public record ElasticSpec(
         }
 
         /** Returns a copy without a canary phase. */
-        public Rollout whole() {
+        public Rollout withoutCanary() {
             return new Rollout(mode, surge, readySeconds, 0, unavailable, rebalance);
         }
 
@@ -221,16 +221,16 @@ public record ElasticSpec(
             // Rows of earlier releases lack these two fields.
             unavailable = unavailable == null ? Integer.valueOf(0) : unavailable;
             rebalance = rebalance == null || rebalance;
-            Check.range("rollout.maxSurge", surge, 0, Scale.MOST_MEMBERS);
-            Check.range("rollout.maxUnavailable", unavailable, 0, Scale.MOST_MEMBERS);
-            Check.that(
+            FieldChecks.range("rollout.maxSurge", surge, 0, ScalingPolicy.MAX_MEMBERS);
+            FieldChecks.range("rollout.maxUnavailable", unavailable, 0, ScalingPolicy.MAX_MEMBERS);
+            FieldChecks.that(
                     surge > 0 || unavailable > 0,
                     "rollout.maxUnavailable",
                     "at least 1 when maxSurge is 0",
                     unavailable);
-            Check.range("rollout.minReady", readySeconds, 0, 3600);
-            Check.range("rollout.canary", canary, 0, Scale.MOST_MEMBERS);
-            Check.that(
+            FieldChecks.range("rollout.minReady", readySeconds, 0, 3600);
+            FieldChecks.range("rollout.canary", canary, 0, ScalingPolicy.MAX_MEMBERS);
+            FieldChecks.that(
                     canary == 0 || mode == Mode.ROLLING,
                     "rollout.canary",
                     "0 with mode lazy, which replaces no instances",

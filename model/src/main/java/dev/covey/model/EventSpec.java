@@ -7,7 +7,7 @@ package dev.covey.model;
  * @param reason a stable code, such as {@code node_lost}
  */
 public record EventSpec(Severity severity, String reason, String subject, String text)
-        implements Spec {
+        implements ResourceSpec {
 
     /** How serious an event is. */
     public enum Severity {
@@ -17,7 +17,7 @@ public record EventSpec(Severity severity, String reason, String subject, String
     }
 
     public EventSpec {
-        Check.text("reason", reason, 1, 63);
-        Check.text("text", text, 1, 1000);
+        FieldChecks.text("reason", reason, 1, 63);
+        FieldChecks.text("text", text, 1, 1000);
     }
 }

@@ -8,13 +8,13 @@ package dev.covey.model;
  * @param memoryBytes memory limit
  * @param diskBytes reserved disk space
  */
-public record FlavorSpec(int cpuMillis, long memoryBytes, long diskBytes) implements Spec {
+public record FlavorSpec(int cpuMillis, long memoryBytes, long diskBytes) implements ResourceSpec {
 
     private static final long MEBIBYTE = 1L << 20;
 
     public FlavorSpec {
-        Check.range("cpuMillis", cpuMillis, 10, 1_024_000);
-        Check.range("memoryBytes", memoryBytes, 6 * MEBIBYTE, MEBIBYTE << 24);
-        Check.range("diskBytes", diskBytes, 0, MEBIBYTE << 24);
+        FieldChecks.range("cpuMillis", cpuMillis, 10, 1_024_000);
+        FieldChecks.range("memoryBytes", memoryBytes, 6 * MEBIBYTE, MEBIBYTE << 24);
+        FieldChecks.range("diskBytes", diskBytes, 0, MEBIBYTE << 24);
     }
 }

@@ -9,10 +9,10 @@ package dev.covey.model;
  * @param layout the file format
  * @param whole whether the upload is complete
  */
-public record ImageSpec(String digest, long bytes, Layout layout, boolean whole) implements Spec {
+public record ImageSpec(String digest, long bytes, Layout layout, boolean whole) implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
-    public static final long MOST_BYTES = 64L << 30;
+    public static final long MAX_BYTES = 64L << 30;
 
     /** The supported file formats. */
     public enum Layout {
@@ -23,12 +23,12 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean whole)
     }
 
     public ImageSpec {
-        Check.that(digest.matches("[0-9a-f]{64}"), "digest", "64 hexadecimal digits", digest);
-        Check.range("bytes", bytes, 1, MOST_BYTES);
+        FieldChecks.that(digest.matches("[0-9a-f]{64}"), "digest", "64 hexadecimal digits", digest);
+        FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
     }
 
     /** Returns a copy marked as completely uploaded. */
-    public ImageSpec arrived() {
+    public ImageSpec asUploaded() {
         return new ImageSpec(digest, bytes, layout, true);
     }
 }

@@ -21,11 +21,11 @@ public record InboundSpec(
         int port,
         String masquerade,
         boolean blockTorrents,
-        Sealed privateKey,
+        SealedSecret privateKey,
         String publicKey,
         List<String> shortIds,
         List<String> allowedNetworks)
-        implements Spec {
+        implements ResourceSpec {
 
     /** The supported VPN protocols. */
     public enum Protocol {
@@ -33,25 +33,25 @@ public record InboundSpec(
     }
 
     public InboundSpec {
-        Check.id("node", node);
+        FieldChecks.id("node", node);
         if (!route.isEmpty()) {
-            Check.id("route", route);
+            FieldChecks.id("route", route);
         }
         allowedNetworks = allowedNetworks == null ? List.of() : List.copyOf(allowedNetworks);
-        Check.most("allowedNetworks", allowedNetworks.size(), 32);
-        Check.port("port", port);
-        Endpoint.parse("masquerade", masquerade, 443);
-        Check.text("publicKey", publicKey, 43, 43);
+        FieldChecks.maxCount("allowedNetworks", allowedNetworks.size(), 32);
+        FieldChecks.port("port", port);
+        HostPort.parse("masquerade", masquerade, 443);
+        FieldChecks.text("publicKey", publicKey, 43, 43);
         shortIds = List.copyOf(shortIds);
-        Check.range("shortIds", shortIds.size(), 1, 8);
+        FieldChecks.range("shortIds", shortIds.size(), 1, 8);
         for (String id : shortIds) {
-            Check.that(id.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hexadecimal digits", id);
+            FieldChecks.that(id.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hexadecimal digits", id);
         }
     }
 
     /** The masquerade site with its port. */
-    public Endpoint site() {
-        return Endpoint.parse("masquerade", masquerade, 443);
+    public HostPort site() {
+        return HostPort.parse("masquerade", masquerade, 443);
     }
 
     /** Returns a copy in the given route; empty for none. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record InboundStatus(
         State state, String why, long observedGeneration, Optional<Reason> reason)
-        implements Status {
+        implements ResourceStatus {
 
     /** A status without a reason. */
     public InboundStatus(State state, String why, long observedGeneration) {
@@ -39,7 +39,7 @@ public record InboundStatus(
     }
 
     /** The lifecycle states of an inbound. Only active inbounds are shown to users. */
-    public enum State implements StateWord {
+    public enum State implements StateEnum {
         PENDING,
         ACTIVE,
         FAILED,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** One running copy of an image: a container on a worker or a server in a cloud. */
-public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudServerSpec {
+public sealed interface InstanceSpec extends ResourceSpec permits ContainerSpec, CloudServerSpec {
 
     /**
      * Constraints on where the scheduler may place an instance.
@@ -15,21 +15,21 @@ public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudSe
      * @param together affinity group, whose instances share a worker; empty for none
      * @param prefer id of the worker to use whenever it can run the instance; empty for none
      */
-    record Wish(String node, String zone, String apart, String together, String prefer) {
+    record Placement(String node, String zone, String apart, String together, String prefer) {
         /** No constraints. */
-        public static final Wish NONE = new Wish("", "", "", "");
+        public static final Placement NONE = new Placement("", "", "", "");
 
         /** Creates constraints without a preferred worker. */
-        public Wish(String node, String zone, String apart, String together) {
+        public Placement(String node, String zone, String apart, String together) {
             this(node, zone, apart, together, "");
         }
 
-        public Wish {
-            Check.text("node", node, 0, 64);
-            Check.text("zone", zone, 0, 63);
-            Check.text("apart", apart, 0, 63);
-            Check.text("together", together, 0, 63);
-            Check.text("prefer", prefer, 0, 64);
+        public Placement {
+            FieldChecks.text("node", node, 0, 64);
+            FieldChecks.text("zone", zone, 0, 63);
+            FieldChecks.text("apart", apart, 0, 63);
+            FieldChecks.text("together", together, 0, 63);
+            FieldChecks.text("prefer", prefer, 0, 64);
         }
     }
 
@@ -55,15 +55,15 @@ public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudSe
     /** Owns a member that was created from the given version of the cluster's template. */
     record MemberOwner(String cluster, int version) implements Owner {
         public MemberOwner {
-            Check.id("owner.cluster", cluster);
-            Check.range("owner.version", version, 1, Integer.MAX_VALUE);
+            FieldChecks.id("owner.cluster", cluster);
+            FieldChecks.range("owner.version", version, 1, Integer.MAX_VALUE);
         }
     }
 
     /** Owns the cluster's SSH bastion. */
     record BastionOwner(String cluster) implements Owner {
         public BastionOwner {
-            Check.id("owner.cluster", cluster);
+            FieldChecks.id("owner.cluster", cluster);
         }
     }
 
@@ -86,7 +86,7 @@ public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudSe
     Optional<Owner> owner();
 
     /** Returns the network, keypair and user data. */
-    Setting setting();
+    LaunchSettings setting();
 
     /** Returns an instance of this template; the address is empty outside worker networks. */
     InstanceSpec ownedBy(Owner cluster, PublishedPort port, String address);
@@ -100,7 +100,7 @@ public sealed interface InstanceSpec extends Spec permits ContainerSpec, CloudSe
     }
 
     /** Returns whether this is a cloud server rather than a container on a worker. */
-    default boolean isAbroad() {
+    default boolean runsInCloud() {
         return this instanceof CloudServerSpec;
     }
 

@@ -8,7 +8,7 @@ package dev.covey.model;
  * @param before id of the previous worker; empty if it was never moved
  */
 public record InstanceStatus(State state, String node, String why, String before)
-        implements Status {
+        implements ResourceStatus {
 
     /** Creates the status of an instance that was never moved. */
     public InstanceStatus(State state, String node, String why) {
@@ -16,7 +16,7 @@ public record InstanceStatus(State state, String node, String why, String before
     }
 
     /** The lifecycle states of an instance. */
-    public enum State implements StateWord {
+    public enum State implements StateEnum {
         /** Not scheduled yet, or being prepared by its worker. */
         PENDING,
         RUNNING,

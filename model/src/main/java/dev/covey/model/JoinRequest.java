@@ -19,8 +19,8 @@ import java.util.Set;
 public record JoinRequest(
         String id,
         String name,
-        Set<Role> roles,
-        List<Link> links,
+        Set<NodeRole> roles,
+        List<NodeLink> links,
         String keyPin,
         String from,
         Instant expiresAt,
@@ -28,7 +28,7 @@ public record JoinRequest(
         String decidedBy) {
 
     /** How long a request is valid, unless its join string expires first. */
-    public static final Duration LASTS = Duration.ofHours(1);
+    public static final Duration LIFETIME = Duration.ofHours(1);
 
     /** The administrator's decision. */
     public enum Decision {
@@ -38,15 +38,15 @@ public record JoinRequest(
     }
 
     public JoinRequest {
-        Check.id("id", id);
-        Check.text("name", name, 0, 63);
+        FieldChecks.id("id", id);
+        FieldChecks.text("name", name, 0, 63);
         roles = Set.copyOf(roles);
         links = List.copyOf(links);
-        Check.text("from", from, 1, 64);
+        FieldChecks.text("from", from, 1, 64);
     }
 
     /** Returns whether the request has not expired yet. */
-    public boolean standsAt(Instant now) {
+    public boolean isValidAt(Instant now) {
         return now.isBefore(expiresAt);
     }
 

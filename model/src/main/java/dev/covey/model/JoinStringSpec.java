@@ -13,13 +13,13 @@ import java.util.Set;
  * @param admission whether an administrator must approve each machine
  */
 public record JoinStringSpec(
-        Set<Role> roles,
+        Set<NodeRole> roles,
         String secretHash,
         Instant expiresAt,
         int uses,
         String cidr,
         Admission admission)
-        implements Spec {
+        implements ResourceSpec {
 
     /** Whether a machine with the secret is admitted immediately or after approval. */
     public enum Admission {
@@ -28,17 +28,17 @@ public record JoinStringSpec(
     }
 
     public JoinStringSpec {
-        Check.that(!roles.isEmpty(), "role", "worker, master or witness", "none");
+        FieldChecks.that(!roles.isEmpty(), "role", "worker, master or witness", "none");
         roles = Set.copyOf(roles);
-        Check.range("uses", uses, 1, 1000);
-        Check.text("cidr", cidr, 0, 64);
+        FieldChecks.range("uses", uses, 1, 1000);
+        FieldChecks.text("cidr", cidr, 0, 64);
         // Rows written before this field existed need no approval.
         admission = admission == null ? Admission.AT_ONCE : admission;
     }
 
     /** Creates a join string that needs no approval. */
-    public static JoinStringSpec atOnce(
-            Set<Role> roles, String secretHash, Instant expiresAt, int uses, String cidr) {
+    public static JoinStringSpec withoutApproval(
+            Set<NodeRole> roles, String secretHash, Instant expiresAt, int uses, String cidr) {
         return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE);
     }
 

@@ -11,19 +11,19 @@ import java.util.stream.Stream;
  * @param usedBy ids of the nodes that joined with it
  * @param requests requests that are pending, or decided but not yet collected by the machine
  */
-public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) implements Status {
+public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) implements ResourceStatus {
 
     /** The status of an unused join string. */
     public static final JoinStringStatus NONE = new JoinStringStatus(List.of(), List.of());
 
     /** Maximum number of open requests per join string. */
-    public static final int MOST_REQUESTS = 16;
+    public static final int MAX_REQUESTS = 16;
 
     public JoinStringStatus {
         usedBy = List.copyOf(usedBy);
         // Rows that were written before there were requests have none.
         requests = requests == null ? List.of() : List.copyOf(requests);
-        Check.most("requests", requests.size(), MOST_REQUESTS);
+        FieldChecks.maxCount("requests", requests.size(), MAX_REQUESTS);
     }
 
     /** Creates a status with these uses and no requests. */
@@ -46,7 +46,7 @@ public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) 
     }
 
     /** Returns a copy with the given requests. */
-    public JoinStringStatus asking(List<JoinRequest> others) {
+    public JoinStringStatus withRequests(List<JoinRequest> others) {
         return new JoinStringStatus(usedBy, others);
     }
 

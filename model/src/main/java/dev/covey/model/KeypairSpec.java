@@ -5,13 +5,13 @@ package dev.covey.model;
  *
  * @param publicKey one line as in {@code authorized_keys} (sshd(8)), without options
  */
-public record KeypairSpec(String publicKey) implements Spec {
+public record KeypairSpec(String publicKey) implements ResourceSpec {
 
-    private static final int LONGEST = 8192;
+    private static final int MAX_LENGTH = 8192;
 
     public KeypairSpec {
-        Check.text("publicKey", publicKey, 1, LONGEST);
-        Check.that(
+        FieldChecks.text("publicKey", publicKey, 1, MAX_LENGTH);
+        FieldChecks.that(
                 publicKey.matches(
                         "(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
                 "publicKey",

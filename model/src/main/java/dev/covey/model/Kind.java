@@ -35,10 +35,10 @@ public enum Kind {
             EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
 
     private final String plural;
-    private final Class<? extends Spec> spec;
-    private final Class<? extends Status> status;
+    private final Class<? extends ResourceSpec> spec;
+    private final Class<? extends ResourceStatus> status;
 
-    Kind(String plural, Class<? extends Spec> spec, Class<? extends Status> status) {
+    Kind(String plural, Class<? extends ResourceSpec> spec, Class<? extends ResourceStatus> status) {
         this.plural = plural;
         this.spec = spec;
         this.status = status;
@@ -60,12 +60,12 @@ public enum Kind {
     }
 
     /** The record that holds this kind's specification. */
-    public Class<? extends Spec> specType() {
+    public Class<? extends ResourceSpec> specType() {
         return spec;
     }
 
     /** The record that holds this kind's status. */
-    public Class<? extends Status> statusType() {
+    public Class<? extends ResourceStatus> statusType() {
         return status;
     }
 
@@ -75,7 +75,7 @@ public enum Kind {
     }
 
     /** The kind of a specification. */
-    public static Kind of(Spec spec) {
+    public static Kind of(ResourceSpec spec) {
         return Arrays.stream(values())
                 .filter(k -> k.spec.isInstance(spec))
                 .findFirst()

@@ -18,12 +18,12 @@ import java.util.Optional;
 public record LoadBalancerSpec(
         String cluster,
         String node,
-        ElasticSpec.Entrance entrance,
+        ElasticSpec.ListenerSpec entrance,
         List<Member> members,
-        List<Shown> domains,
+        List<ServedDomain> domains,
         String account,
         Optional<BalancerDrain> drain)
-        implements Spec {
+        implements ResourceSpec {
 
     /**
      * A backend of the load balancer.
@@ -32,9 +32,9 @@ public record LoadBalancerSpec(
      * @param at its worker's address and the published port
      * @param leaving whether it is draining and gets no new connections
      */
-    public record Member(String instance, Endpoint at, boolean leaving) {
+    public record Member(String instance, HostPort at, boolean leaving) {
         public Member {
-            Check.id("instance", instance);
+            FieldChecks.id("instance", instance);
         }
     }
 
@@ -44,11 +44,11 @@ public record LoadBalancerSpec(
      * @param domain id of the domain
      * @param generation the domain's generation, which changes with its certificate
      */
-    public record Shown(String domain, long generation) {}
+    public record ServedDomain(String domain, long generation) {}
 
     public LoadBalancerSpec {
-        Check.id("cluster", cluster);
-        Check.id("node", node);
+        FieldChecks.id("cluster", cluster);
+        FieldChecks.id("node", node);
         members = List.copyOf(members);
         domains = List.copyOf(domains);
     }
@@ -57,11 +57,11 @@ public record LoadBalancerSpec(
     public LoadBalancerSpec(
             String cluster,
             String node,
-            ElasticSpec.Entrance entrance,
+            ElasticSpec.ListenerSpec spec,
             List<Member> members,
-            List<Shown> domains,
+            List<ServedDomain> domains,
             String account) {
-        this(cluster, node, entrance, members, domains, account, Optional.empty());
+        this(cluster, node, spec, members, domains, account, Optional.empty());
     }
 
     /** Returns a copy for another worker. */

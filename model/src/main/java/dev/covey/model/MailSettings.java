@@ -18,12 +18,12 @@ public record MailSettings(
         int port,
         Security security,
         String user,
-        Optional<Sealed> password,
+        Optional<SealedSecret> password,
         String from,
         List<String> to) {
 
-    private static final int MOST_RECIPIENTS = 20;
-    private static final int LONGEST_ADDRESS = 254;
+    private static final int MAX_RECIPIENTS = 20;
+    private static final int MAX_ADDRESS = 254;
 
     /** Excludes quotes, comments and whitespace to prevent SMTP command and header injection. */
     private static final Pattern ADDRESS =
@@ -51,28 +51,28 @@ public record MailSettings(
     }
 
     public MailSettings {
-        Check.host("server", server);
-        Check.port("port", port);
-        Check.that(
+        FieldChecks.host("server", server);
+        FieldChecks.port("port", port);
+        FieldChecks.that(
                 security != Security.NONE || LOOPBACK.matcher(server).matches(),
                 "security",
                 "starttls or tls, unless the server is a loopback address such as 127.0.0.1",
                 "none");
-        Check.text("user", user, 0, 255);
-        Check.that(
+        FieldChecks.text("user", user, 0, 255);
+        FieldChecks.that(
                 user.isEmpty() == password.isEmpty(),
                 "password",
                 "set together with a user",
                 user.isEmpty() ? "given" : "missing");
         address("from", from);
         to = List.copyOf(to);
-        Check.range("to", to.size(), 1, MOST_RECIPIENTS);
+        FieldChecks.range("to", to.size(), 1, MAX_RECIPIENTS);
         to.forEach(each -> address("to", each));
     }
 
     private static void address(String field, String value) {
-        Check.that(
-                value.length() <= LONGEST_ADDRESS && ADDRESS.matcher(value).matches(),
+        FieldChecks.that(
+                value.length() <= MAX_ADDRESS && ADDRESS.matcher(value).matches(),
                 field,
                 "an email address such as ops@example.org",
                 value);

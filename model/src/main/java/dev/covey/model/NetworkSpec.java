@@ -5,14 +5,14 @@ package dev.covey.model;
  *
  * @param range its address range, such as {@code 10.200.0.0/16}; never overlaps another network
  */
-public record NetworkSpec(String range) implements Spec {
+public record NetworkSpec(String range) implements ResourceSpec {
 
     public NetworkSpec {
-        range = Subnet.parse(range).toString();
+        range = PrivateSubnet.parse(range).toString();
     }
 
     /** Returns the parsed address range. */
-    public Subnet subnet() {
-        return Subnet.parse(range);
+    public PrivateSubnet subnet() {
+        return PrivateSubnet.parse(range);
     }
 }

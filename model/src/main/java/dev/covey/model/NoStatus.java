@@ -1,4 +1,4 @@
 package dev.covey.model;
 
 /** The placeholder status type for resource kinds without a status. */
-public record NoStatus() implements Status {}
+public record NoStatus() implements ResourceStatus {}

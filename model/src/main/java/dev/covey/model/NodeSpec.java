@@ -18,22 +18,22 @@ import java.util.Set;
  *     never
  */
 public record NodeSpec(
-        Set<Role> roles,
+        Set<NodeRole> roles,
         String zone,
-        List<Link> links,
+        List<NodeLink> links,
         String publicAddress,
-        Ports ports,
+        NodePorts ports,
         String keyPin,
         Availability availability,
         int coefficientMilli,
         Optional<Integer> standInSeconds)
-        implements Spec {
+        implements ResourceSpec {
 
     /** Minimum value of {@code standInSeconds}. */
-    public static final int LEAST_STAND_IN = 10;
+    public static final int MIN_STAND_IN = 10;
 
     /** Maximum value of {@code standInSeconds}: one week. */
-    public static final int MOST_STAND_IN = 7 * 24 * 3600;
+    public static final int MAX_STAND_IN = 7 * 24 * 3600;
 
     /** Whether a node may be assigned work. */
     public enum Availability {
@@ -43,37 +43,37 @@ public record NodeSpec(
     }
 
     public NodeSpec {
-        Check.that(!roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
+        FieldChecks.that(!roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
         roles = Set.copyOf(roles);
-        Check.that(
-                !roles.contains(Role.OBSERVER) || roles.contains(Role.MASTER),
+        FieldChecks.that(
+                !roles.contains(NodeRole.OBSERVER) || roles.contains(NodeRole.MASTER),
                 "roles",
                 "master as well if the node is an observer",
                 roles);
-        Check.text("zone", zone, 0, 63);
+        FieldChecks.text("zone", zone, 0, 63);
         links = List.copyOf(links);
-        Check.that(!links.isEmpty(), "links", "at least one address", "none");
-        Check.most("links", links.size(), 8);
-        Check.that(
-                links.stream().map(Link::number).distinct().count() == links.size(),
+        FieldChecks.that(!links.isEmpty(), "links", "at least one address", "none");
+        FieldChecks.maxCount("links", links.size(), 8);
+        FieldChecks.that(
+                links.stream().map(NodeLink::number).distinct().count() == links.size(),
                 "links",
                 "unique link numbers",
-                links.stream().map(Link::number).toList());
-        Check.host("publicAddress", publicAddress);
-        Check.that(
+                links.stream().map(NodeLink::number).toList());
+        FieldChecks.host("publicAddress", publicAddress);
+        FieldChecks.that(
                 keyPin.matches("[0-9a-f]{64}"), "keyPin", "64 hexadecimal digits", keyPin.length());
-        Check.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
+        FieldChecks.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
         standInSeconds.ifPresent(
-                s -> Check.range("standInSeconds", s, LEAST_STAND_IN, MOST_STAND_IN));
+                s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
     }
 
     /** Creates the spec of a node that is not a stand-in. */
     public NodeSpec(
-            Set<Role> roles,
+            Set<NodeRole> roles,
             String zone,
-            List<Link> links,
+            List<NodeLink> links,
             String publicAddress,
-            Ports ports,
+            NodePorts ports,
             String keyPin,
             Availability availability,
             int coefficientMilli) {
@@ -91,27 +91,27 @@ public record NodeSpec(
 
     /** True if the node is a voter or standby of the database and serves the API. */
     public boolean master() {
-        return roles.contains(Role.MASTER);
+        return roles.contains(NodeRole.MASTER);
     }
 
     /** True if the node only votes. */
     public boolean witness() {
-        return roles.contains(Role.WITNESS);
+        return roles.contains(NodeRole.WITNESS);
     }
 
     /** True if the node is a master that never gets a vote. */
     public boolean observer() {
-        return roles.contains(Role.OBSERVER);
+        return roles.contains(NodeRole.OBSERVER);
     }
 
     /** True if the node holds the database: a master or a witness. */
     public boolean mayVote() {
-        return roles.stream().anyMatch(Role::mayVote);
+        return roles.stream().anyMatch(NodeRole::mayVote);
     }
 
     /** True if the node carries traffic. */
     public boolean worker() {
-        return roles.contains(Role.WORKER);
+        return roles.contains(NodeRole.WORKER);
     }
 
     /** The address of the link with the highest priority; ties go to the lowest number. */
@@ -123,7 +123,7 @@ public record NodeSpec(
     }
 
     /** Returns a copy with the given roles. */
-    public NodeSpec withRoles(Set<Role> others) {
+    public NodeSpec withRoles(Set<NodeRole> others) {
         return new NodeSpec(
                 others,
                 zone,
@@ -137,7 +137,7 @@ public record NodeSpec(
     }
 
     /** Returns a copy with the given links. */
-    public NodeSpec withLinks(List<Link> others) {
+    public NodeSpec withLinks(List<NodeLink> others) {
         return new NodeSpec(
                 roles,
                 zone,
@@ -193,13 +193,13 @@ public record NodeSpec(
     }
 
     /** Returns where other members of the database dial this node, best link first. */
-    public List<Endpoint> peerAddresses() {
+    public List<HostPort> peerAddresses() {
         return links.stream()
                 .sorted(
-                        Comparator.comparingInt(Link::priority)
+                        Comparator.comparingInt(NodeLink::priority)
                                 .reversed()
-                                .thenComparingInt(Link::number))
-                .map(link -> new Endpoint(link.address(), ports.raft()))
+                                .thenComparingInt(NodeLink::number))
+                .map(link -> new HostPort(link.address(), ports.raft()))
                 .distinct()
                 .toList();
     }

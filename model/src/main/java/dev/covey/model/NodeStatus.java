@@ -14,10 +14,10 @@ import java.util.List;
  */
 public record NodeStatus(
         State state, Instant since, String why, String version, List<String> warnings)
-        implements Status {
+        implements ResourceStatus {
 
     /** The lifecycle states of a node. */
-    public enum State implements StateWord {
+    public enum State implements StateEnum {
         JOINING,
         READY,
         LOST,
@@ -26,6 +26,6 @@ public record NodeStatus(
 
     public NodeStatus {
         warnings = List.copyOf(warnings);
-        Check.most("warnings", warnings.size(), 32);
+        FieldChecks.maxCount("warnings", warnings.size(), 32);
     }
 }

@@ -21,8 +21,8 @@ public record OperationSpec(
         Map<String, String> parameters,
         int attempt,
         boolean cancelled,
-        Optional<Confirmation> confirmation)
-        implements Spec {
+        Optional<ConfirmationCode> confirmation)
+        implements ResourceSpec {
 
     /**
      * The type of operation that moves the control plane to another node. It locks the topology.
@@ -45,8 +45,8 @@ public record OperationSpec(
 
     public OperationSpec {
         parameters = Map.copyOf(parameters);
-        Check.most("parameters", parameters.size(), 32);
-        Check.range("attempt", attempt, 1, 1000);
+        FieldChecks.maxCount("parameters", parameters.size(), 32);
+        FieldChecks.range("attempt", attempt, 1, 1000);
     }
 
     /** Returns the parameters of a swap or stand-in: the ids of the new and the old master. */
@@ -76,18 +76,18 @@ public record OperationSpec(
     }
 
     /** Returns a copy with cancellation requested. */
-    public OperationSpec stopped() {
+    public OperationSpec asCancelled() {
         return new OperationSpec(type, subject, actor, parameters, attempt, true, confirmation);
     }
 
     /** Returns a copy for the next attempt. */
-    public OperationSpec again() {
+    public OperationSpec nextAttempt() {
         return new OperationSpec(
                 type, subject, actor, parameters, attempt + 1, false, confirmation);
     }
 
     /** Returns a copy with the given confirmation state. */
-    public OperationSpec with(Confirmation other) {
+    public OperationSpec with(ConfirmationCode other) {
         return new OperationSpec(
                 type, subject, actor, parameters, attempt, cancelled, Optional.of(other));
     }

@@ -14,12 +14,12 @@ import java.util.Optional;
  */
 public record OperationStatus(
         State state, int attempt, List<Stage> stages, List<String> log, String result)
-        implements Status {
+        implements ResourceStatus {
 
-    private static final int MOST_LINES = 200;
+    private static final int MAX_LINES = 200;
 
     /** The lifecycle states of an operation. */
-    public enum State implements StateWord {
+    public enum State implements StateEnum {
         PENDING,
         AWAITING_CODE,
         RUNNING,
@@ -47,7 +47,7 @@ public record OperationStatus(
 
     public OperationStatus {
         stages = List.copyOf(stages);
-        Check.most("stages", stages.size(), 32);
-        log = List.copyOf(log.subList(Math.max(0, log.size() - MOST_LINES), log.size()));
+        FieldChecks.maxCount("stages", stages.size(), 32);
+        log = List.copyOf(log.subList(Math.max(0, log.size() - MAX_LINES), log.size()));
     }
 }

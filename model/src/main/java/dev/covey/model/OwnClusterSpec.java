@@ -33,12 +33,12 @@ public record OwnClusterSpec(
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     public OwnClusterSpec {
-        Check.text("profileTitle", profileTitle, 0, 63);
-        Check.text("supportUrl", supportUrl, 0, 255);
+        FieldChecks.text("profileTitle", profileTitle, 0, 63);
+        FieldChecks.text("supportUrl", supportUrl, 0, 255);
         electionTimeoutMillis.ifPresent(
-                millis -> Check.range("electionTimeoutMillis", millis, 500, 30_000));
+                millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));
         firewallPorts = List.copyOf(firewallPorts);
-        Check.most("firewallPorts", firewallPorts.size(), 64);
+        FieldChecks.maxCount("firewallPorts", firewallPorts.size(), 64);
     }
 
     /** Returns the settings of a new cluster. */

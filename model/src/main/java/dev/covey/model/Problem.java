@@ -60,7 +60,7 @@ public sealed interface Problem {
     }
 
     /** The resource has changed since the caller read it ({@code If-Match}). */
-    record Moved(Key key, long expected, long found) implements Problem {
+    record RevisionMismatch(Key key, long expected, long found) implements Problem {
         @Override
         public String code() {
             return "moved";

@@ -8,7 +8,7 @@ package dev.covey.model;
  */
 public record PublishedPort(int outside, int inside) {
     public PublishedPort {
-        Check.port("ports.outside", outside);
-        Check.port("ports.inside", inside);
+        FieldChecks.port("ports.outside", outside);
+        FieldChecks.port("ports.inside", inside);
     }
 }

@@ -10,14 +10,14 @@ import java.util.Optional;
  * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
  * @param token the sealed API token; absent once the cluster is archived and no longer contacted
  */
-public record RemoteCluster(List<Endpoint> addresses, String caDigest, Optional<Sealed> token) {
+public record RemoteCluster(List<HostPort> addresses, String caDigest, Optional<SealedSecret> token) {
 
-    private static final int MOST_ADDRESSES = 8;
+    private static final int MAX_ADDRESSES = 8;
 
     public RemoteCluster {
         addresses = List.copyOf(addresses);
-        Check.range("addresses", addresses.size(), 1, MOST_ADDRESSES);
-        Check.that(
+        FieldChecks.range("addresses", addresses.size(), 1, MAX_ADDRESSES);
+        FieldChecks.that(
                 caDigest.matches("[0-9a-f]{64}"),
                 "caDigest",
                 "sha256: and 64 hexadecimal digits, as printed by 'covey cluster show' on that"

@@ -8,8 +8,8 @@ import java.util.Optional;
  * @param revision revision of the spec row, used in {@code ETag} and {@code If-Match}
  * @param status absent until its controller first writes it
  */
-public record Resource<S extends Spec, T extends Status>(
-        Kind kind, Meta meta, S spec, Optional<T> status, long revision) {
+public record Resource<S extends ResourceSpec, T extends ResourceStatus>(
+        Kind kind, ResourceMeta meta, S spec, Optional<T> status, long revision) {
 
     /** The identity of this resource. */
     public Key key() {

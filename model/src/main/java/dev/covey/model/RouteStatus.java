@@ -6,4 +6,4 @@ package dev.covey.model;
  * @param inbounds number of inbounds in the route
  * @param live number of those that are offered to users
  */
-public record RouteStatus(int inbounds, int live) implements Status {}
+public record RouteStatus(int inbounds, int live) implements ResourceStatus {}

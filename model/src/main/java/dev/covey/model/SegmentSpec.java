@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record SegmentSpec(
         String network, String node, String range, List<Peer> peers, List<Neighbour> neighbours)
-        implements Spec {
+        implements ResourceSpec {
 
     /**
      * Another worker with instances in the same network.
@@ -22,7 +22,7 @@ public record SegmentSpec(
      * @param at its UDP tunnel endpoint
      * @param addresses addresses of its instances, ascending
      */
-    public record Peer(String key, Endpoint at, List<String> addresses) {
+    public record Peer(String key, HostPort at, List<String> addresses) {
         public Peer {
             addresses = List.copyOf(addresses);
         }
@@ -32,8 +32,8 @@ public record SegmentSpec(
     public record Neighbour(String name, String address) {}
 
     public SegmentSpec {
-        Check.id("network", network);
-        Check.id("node", node);
+        FieldChecks.id("network", network);
+        FieldChecks.id("node", node);
         peers = List.copyOf(peers);
         neighbours = List.copyOf(neighbours);
     }

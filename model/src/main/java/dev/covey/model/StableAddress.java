@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record StableAddress(
         Optional<VirtualIp> virtualIp,
         Optional<DnsName> dnsName,
-        Optional<Endpoint> balancer,
+        Optional<HostPort> balancer,
         Optional<DnsZone> dnsZone) {
 
     /** Only the masters' own addresses. */
@@ -34,7 +34,7 @@ public record StableAddress(
     }
 
     /** Returns a copy with the given load balancer, or none. */
-    public StableAddress withBalancer(Optional<Endpoint> other) {
+    public StableAddress withBalancer(Optional<HostPort> other) {
         return new StableAddress(virtualIp, dnsName, other, dnsZone);
     }
 
@@ -58,16 +58,16 @@ public record StableAddress(
     public List<String> hosts() {
         return Stream.of(
                         direct().stream(),
-                        balancer.map(Endpoint::host).stream(),
+                        balancer.map(HostPort::host).stream(),
                         dnsZone.map(DnsZone::active).stream())
                 .flatMap(hosts -> hosts)
                 .toList();
     }
 
     /** Returns the API endpoints, given the masters' API port. */
-    public List<Endpoint> endpoints(int port) {
+    public List<HostPort> endpoints(int port) {
         return Stream.concat(
-                        direct().stream().map(host -> new Endpoint(host, port)), balancer.stream())
+                        direct().stream().map(host -> new HostPort(host, port)), balancer.stream())
                 .toList();
     }
 }

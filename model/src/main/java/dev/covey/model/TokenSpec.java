@@ -10,5 +10,5 @@ import java.util.Optional;
  * @param expiresAt cluster time; absent for never
  */
 public record TokenSpec(
-        Permission role, String tokenHash, String createdBy, Optional<Instant> expiresAt)
-        implements Spec {}
+        AccessRole role, String tokenHash, String createdBy, Optional<Instant> expiresAt)
+        implements ResourceSpec {}

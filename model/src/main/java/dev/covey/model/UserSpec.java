@@ -25,22 +25,22 @@ public record UserSpec(
         Optional<Instant> expiresAt,
         List<String> routes,
         String note,
-        Sealed credential,
-        Sealed subscription,
+        SealedSecret credential,
+        SealedSecret subscription,
         String subscriptionHash)
-        implements Spec {
+        implements ResourceSpec {
 
     public UserSpec {
-        Check.range("number", number, 1, Long.MAX_VALUE);
-        Check.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);
-        Check.range("usedOffsetBytes", usedOffsetBytes, 0, Long.MAX_VALUE);
+        FieldChecks.range("number", number, 1, Long.MAX_VALUE);
+        FieldChecks.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);
+        FieldChecks.range("usedOffsetBytes", usedOffsetBytes, 0, Long.MAX_VALUE);
         routes = List.copyOf(routes);
-        Check.most("routes", routes.size(), 64);
-        Check.text("note", note, 0, 255);
+        FieldChecks.maxCount("routes", routes.size(), 64);
+        FieldChecks.text("note", note, 0, 255);
     }
 
     /** Returns a copy with the given usage offset. */
-    public UserSpec countedFrom(long bytes) {
+    public UserSpec withUsageOffset(long bytes) {
         return new UserSpec(
                 number,
                 enabled,
@@ -55,7 +55,7 @@ public record UserSpec(
     }
 
     /** Returns a copy with new secrets. */
-    public UserSpec holding(Sealed newCredential, Sealed newSubscription, String newHash) {
+    public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
         return new UserSpec(
                 number,
                 enabled,

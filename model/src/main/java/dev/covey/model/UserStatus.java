@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param since cluster time of the last state change
  */
-public record UserStatus(State state, Instant since) implements Status {
+public record UserStatus(State state, Instant since) implements ResourceStatus {
 
     /** Whether a user may use the service, and if not, why. */
     public enum State {

@@ -17,7 +17,7 @@ public record VirtualIp(String address, String networkInterface) {
     private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9_.@:-]{0,15}");
 
     public VirtualIp {
-        Check.that(
+        FieldChecks.that(
                 IPV4.matcher(address).matches()
                         && !address.startsWith("0.")
                         && !address.startsWith("127.")
@@ -25,7 +25,7 @@ public record VirtualIp(String address, String networkInterface) {
                 "address",
                 "a free IPv4 address in the masters' network, such as 10.0.0.50",
                 address);
-        Check.that(
+        FieldChecks.that(
                 INTERFACE.matcher(networkInterface).matches(),
                 "interface",
                 "the name of a network interface, such as eth0",

@@ -9,9 +9,9 @@ import dev.covey.model.EventSpec.Severity;
  * @param target the URL and the signing secret, separated by a space; sealed
  * @param severity the minimum severity to send
  */
-public record WebhookSettings(String host, Sealed target, Severity severity) {
+public record WebhookSettings(String host, SealedSecret target, Severity severity) {
 
     public WebhookSettings {
-        Check.host("url", host);
+        FieldChecks.host("url", host);
     }
 }

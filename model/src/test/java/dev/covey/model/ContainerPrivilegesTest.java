@@ -11,8 +11,8 @@ final class ContainerPrivilegesTest {
     @Test
     void aSettingOfThePreviousVersionEqualsTheDefaultSoNothingIsRolledOut() {
         String old = "{'cloud':'','network':'','address':'','keypair':'','userData':null}";
-        assertThat(Json.read(Json.utf8(old.replace("'", "\"")), Setting.class))
-                .isEqualTo(Setting.NONE);
+        assertThat(Json.read(Json.utf8(old.replace("'", "\"")), LaunchSettings.class))
+                .isEqualTo(LaunchSettings.NONE);
     }
 
     @Test

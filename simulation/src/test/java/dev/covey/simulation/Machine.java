@@ -1,8 +1,8 @@
 package dev.covey.simulation;
 
 import dev.covey.agent.driver.VpnDriver;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Role;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.resource.Seed;
 import dev.covey.simulation.client.Client;
@@ -35,7 +35,7 @@ public final class Machine {
 
     private final World world;
     private final String name;
-    private Set<Role> roles;
+    private Set<NodeRole> roles;
     private final Hardware body;
     private final Disk disk = new Disk();
     private final Core core;
@@ -47,7 +47,7 @@ public final class Machine {
     private @Nullable Master master;
 
     /** A machine that is switched on and runs nothing yet. */
-    Machine(World world, String name, Set<Role> roles) {
+    Machine(World world, String name, Set<NodeRole> roles) {
         this.world = world;
         this.name = name;
         this.roles = Set.copyOf(roles);
@@ -80,7 +80,7 @@ public final class Machine {
     }
 
     /** What its node is. */
-    public Set<Role> roles() {
+    public Set<NodeRole> roles() {
         return roles;
     }
 
@@ -139,7 +139,7 @@ public final class Machine {
         }
         NodeProcess now = new NodeProcess(world.agenda(), name, clock, world.faults());
         process = now;
-        if (roles.contains(Role.MASTER)) {
+        if (roles.contains(NodeRole.MASTER)) {
             world.group().restarted(name);
             master = master(now);
         }
@@ -169,7 +169,7 @@ public final class Machine {
     private void standUp(NodeProcess now) {
         if (master == null) {
             world.chronicle().say("node " + name, "becomes a master");
-            become(Role.MASTER, Role.WORKER);
+            become(NodeRole.MASTER, NodeRole.WORKER);
             master = master(now);
         }
     }
@@ -178,18 +178,18 @@ public final class Machine {
         Master former = master;
         if (former != null) {
             world.chronicle().say("node " + name, "is a master no longer");
-            become(Role.WORKER);
+            become(NodeRole.WORKER);
             former.plane().close();
             master = null;
         }
     }
 
-    private void become(Role... others) {
+    private void become(NodeRole... others) {
         roles = Set.of(others);
     }
 
     /** Who dials an address at which a machine no longer is finds nobody. */
-    private Line dial(String to, Endpoint at, Listener listener) {
+    private Line dial(String to, HostPort at, Listener listener) {
         NodeProcess from = process;
         if (from == null) {
             throw new IllegalStateException(name + " does not run");

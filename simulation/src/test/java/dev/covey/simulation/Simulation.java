@@ -6,8 +6,8 @@ import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Role;
-import dev.covey.model.Setting;
+import dev.covey.model.NodeRole;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.resource.Draft;
@@ -88,8 +88,8 @@ public final class Simulation {
                         machines,
                         new ArrayList<>(),
                         faults::add);
-        masters.forEach(name -> add(name, Role.MASTER));
-        workers.forEach(name -> add(name, Role.WORKER));
+        masters.forEach(name -> add(name, NodeRole.MASTER));
+        workers.forEach(name -> add(name, NodeRole.WORKER));
         this.lines = new RowLines(chronicle, names);
         this.history = new StoreHistory(lines);
         group.lead(masters.getFirst());
@@ -104,30 +104,30 @@ public final class Simulation {
                                 name -> world.machine(name).flatMap(Machine::office),
                                 faults::add));
         seed().cluster("covey");
-        machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(Role[]::new)));
+        machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
     }
 
-    private void add(String name, Role role) {
+    private void add(String name, NodeRole role) {
         world.machines().put(name, new Machine(world, name, Set.of(role)));
     }
 
     /** Adds a machine that is no node yet. */
     public void addBlank(String name) {
         orders.allowJoining(seed());
-        add(name, Role.WORKER);
+        add(name, NodeRole.WORKER);
     }
 
     /** Adds a machine that is no node yet and will be a master. */
     public void addBlankMaster(String name) {
         orders.allowJoining(seed());
-        add(name, Role.MASTER);
+        add(name, NodeRole.MASTER);
         seat(name);
     }
 
     /** Adds a machine that is no node yet and will be a witness. */
     public void addBlankWitness(String name) {
         orders.allowJoining(seed());
-        add(name, Role.WITNESS);
+        add(name, NodeRole.WITNESS);
         world.group().prepareWitness(name);
         history.join(name, world.group());
     }
@@ -165,9 +165,9 @@ public final class Simulation {
                                 List.of(),
                                 Map.of(),
                                 List.of(),
-                                InstanceSpec.Wish.NONE,
+                                InstanceSpec.Placement.NONE,
                                 kind,
-                                Setting.NONE));
+                                LaunchSettings.NONE));
     }
 
     /** A draft of plain rows for {@link Seed#commit}. */

@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.store.View;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 public record StoreConfig(
         String node,
         Mode mode,
-        Endpoint listen,
+        HostPort listen,
         Path directory,
         Path program,
         Function<View, Duration> electionTimeout) {

@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.Authority;
 import dev.covey.pki.ca.CertificateOrder;
@@ -77,8 +77,8 @@ final class TestCluster implements AutoCloseable {
     /** Prepares a member. The process id in its address keeps it apart from other test runs. */
     TestMember add(String node, StoreConfig.Mode mode) {
         long pid = ProcessHandle.current().pid();
-        Endpoint address =
-                new Endpoint(
+        HostPort address =
+                new HostPort(
                         "127.%d.%d.%d".formatted(1 + (pid >> 16), (pid >> 8) & 255, pid & 255),
                         PORTS.incrementAndGet());
         // Longer than the address of a Unix socket may be.

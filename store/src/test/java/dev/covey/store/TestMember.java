@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.store.View;
 import dev.covey.runtime.store.Words;
@@ -25,7 +25,7 @@ final class TestMember implements PeerDirectory {
 
     final String node;
     final StoreDirectory directory;
-    final Endpoint address;
+    final HostPort address;
     private final TestCluster cluster;
     StoreConfig.Mode mode;
     private final SSLContext tls;
@@ -36,7 +36,7 @@ final class TestMember implements PeerDirectory {
             String node,
             StoreConfig.Mode mode,
             Path directory,
-            Endpoint address) {
+            HostPort address) {
         this.cluster = cluster;
         this.node = node;
         this.mode = mode;
@@ -108,12 +108,12 @@ final class TestMember implements PeerDirectory {
     }
 
     @Override
-    public List<Endpoint> addresses(String other) {
+    public List<HostPort> addresses(String other) {
         return List.of(cluster.member(other).address);
     }
 
     @Override
-    public Optional<Endpoint> proxy(String other) {
+    public Optional<HostPort> proxy(String other) {
         return Optional.empty();
     }
 

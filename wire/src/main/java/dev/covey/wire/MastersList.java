@@ -1,7 +1,7 @@
 package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.Master;
@@ -29,14 +29,14 @@ public final class MastersList {
     }
 
     /** Returns the addresses of a master's agent port, best first, skipping invalid ones. */
-    public static List<Endpoint> addresses(Master master) {
+    public static List<HostPort> addresses(Master master) {
         return master.getAddressesList().stream().flatMap(MastersList::address).toList();
     }
 
     // A newer cluster may have kinds of addresses that this agent cannot dial.
-    private static Stream<Endpoint> address(String text) {
+    private static Stream<HostPort> address(String text) {
         try {
-            return Stream.of(Endpoint.parse("address", text, 0));
+            return Stream.of(HostPort.parse("address", text, 0));
         } catch (ProblemException e) {
             return Stream.empty();
         }

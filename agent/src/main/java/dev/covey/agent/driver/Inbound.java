@@ -1,8 +1,8 @@
 package dev.covey.agent.driver;
 
 import dev.covey.agent.egress.EgressPolicy;
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
 import dev.covey.pki.Digest;
 import dev.covey.wire.v1.InboundItem;
 import java.util.List;
@@ -20,7 +20,7 @@ public record Inbound(
         String id,
         String protocol,
         int port,
-        Endpoint masquerade,
+        HostPort masquerade,
         boolean blockTorrents,
         String privateKey,
         List<String> shortIds,
@@ -30,16 +30,16 @@ public record Inbound(
 
     public Inbound {
         shortIds = List.copyOf(shortIds);
-        Check.id("inbound", id);
-        Check.port("port", port);
-        Check.that(
+        FieldChecks.id("inbound", id);
+        FieldChecks.port("port", port);
+        FieldChecks.that(
                 privateKey.matches("[A-Za-z0-9_-]{43}"),
                 "privateKey",
                 "32 bytes in base64url",
                 "something else");
-        Check.range("shortIds", shortIds.size(), 1, 64);
+        FieldChecks.range("shortIds", shortIds.size(), 1, 64);
         for (String each : shortIds) {
-            Check.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
+            FieldChecks.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
         }
     }
 
@@ -49,7 +49,7 @@ public record Inbound(
                 item.getId(),
                 item.getProtocol(),
                 item.getPort(),
-                new Endpoint(item.getMasqueradeHost(), item.getMasqueradePort()),
+                new HostPort(item.getMasqueradeHost(), item.getMasqueradePort()),
                 item.getBlockTorrents(),
                 item.getPrivateKey(),
                 item.getShortIdsList(),

@@ -1,6 +1,6 @@
 package dev.covey.agent.egress;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.join.Cidr;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.NodeAddress;
@@ -17,7 +17,7 @@ public record EgressPolicy(List<Cidr> allowed, List<NodeAddress> nodes) {
     public EgressPolicy {
         allowed = List.copyOf(allowed);
         nodes = List.copyOf(nodes);
-        nodes.forEach(node -> node.getPublicPortsList().forEach(port -> Check.port("port", port)));
+        nodes.forEach(node -> node.getPublicPortsList().forEach(port -> FieldChecks.port("port", port)));
     }
 
     /** Reads the policy that a master sent; refuses a malformed one with a problem. */

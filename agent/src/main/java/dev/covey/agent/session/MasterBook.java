@@ -1,6 +1,6 @@
 package dev.covey.agent.session;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.MastersList;
@@ -26,7 +26,7 @@ public final class MasterBook {
     private static final int MOST_BYTES = 1 << 20;
 
     /** A master and one of its addresses. */
-    record Door(String master, Endpoint address) {}
+    record Door(String master, HostPort address) {}
 
     private final Shelf shelf;
     private final Certificates certificates;
@@ -76,7 +76,7 @@ public final class MasterBook {
     }
 
     /** The master that runs on this node. */
-    public record Own(String node, Endpoint address) {}
+    public record Own(String node, HostPort address) {}
 
     /** Returns the current list. */
     public Masters list() {
@@ -118,7 +118,7 @@ public final class MasterBook {
         if (list.getMastersCount() == 0) {
             own.ifPresent(doors::add);
         }
-        Map<Endpoint, Long> owners =
+        Map<HostPort, Long> owners =
                 doors.stream().collect(Collectors.groupingBy(Door::address, Collectors.counting()));
         doors.sort(
                 Comparator.comparing((Door door) -> owners.getOrDefault(door.address(), 0L) > 1)

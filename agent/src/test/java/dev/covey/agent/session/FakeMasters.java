@@ -1,7 +1,7 @@
 package dev.covey.agent.session;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
@@ -87,7 +87,7 @@ final class FakeMasters implements Dialer {
     }
 
     @Override
-    public Line dial(String master, Endpoint address, Listener listener) {
+    public Line dial(String master, HostPort address, Listener listener) {
         dialled.add(master);
         Caller caller = new Caller(listener);
         callers.put(master, caller);

@@ -1,6 +1,6 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import picocli.CommandLine.Option;
 
 /** The option that limits a log, such as the events, to its newest entries. */
@@ -15,7 +15,7 @@ final class Last {
     int items = 1000;
 
     int items() {
-        Check.range("--last", items, 1, MOST);
+        FieldChecks.range("--last", items, 1, MOST);
         return items;
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.cli.command;
 
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class LinkOptions {
     /** Adds them to the command that this is mixed into. */
     @Spec(Spec.Target.MIXEE)
     public void addTo(CommandSpec command) {
-        for (int number = 0; number <= Link.LAST; number++) {
+        for (int number = 0; number <= NodeLink.LAST; number++) {
             command.addOption(
                     OptionSpec.builder("--link" + number)
                             .type(String.class)
@@ -52,9 +52,9 @@ public final class LinkOptions {
     }
 
     /** Returns the given links in order; rejects invalid addresses. */
-    public List<Link> links() {
-        List<Link> all = new ArrayList<>();
-        texts.forEach((number, text) -> all.add(Link.parse(number, text)));
+    public List<NodeLink> links() {
+        List<NodeLink> all = new ArrayList<>();
+        texts.forEach((number, text) -> all.add(NodeLink.parse(number, text)));
         return all;
     }
 }

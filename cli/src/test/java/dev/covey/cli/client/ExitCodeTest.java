@@ -21,7 +21,7 @@ final class ExitCodeTest {
                 Arguments.of(new Problem.Malformed("c", "m"), 2),
                 Arguments.of(new Problem.NotFound(Kind.USER, "n"), 3),
                 Arguments.of(new Problem.AlreadyExists(Kind.USER, "n"), 4),
-                Arguments.of(new Problem.Moved(new Key(Kind.USER, "n"), 1, 2), 4),
+                Arguments.of(new Problem.RevisionMismatch(new Key(Kind.USER, "n"), 1, 2), 4),
                 Arguments.of(new Problem.Conflict("c", "m"), 4),
                 Arguments.of(new Problem.Locked("o", "m"), 4),
                 Arguments.of(new Problem.Unauthenticated("m"), 5),

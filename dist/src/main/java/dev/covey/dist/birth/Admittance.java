@@ -1,6 +1,6 @@
 package dev.covey.dist.birth;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -27,10 +27,10 @@ final class Admittance {
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
 
     /** Shorter than a join request's lifetime, so that a retry never creates a second one. */
-    private static final Duration LONGEST_WAIT = JoinRequest.LASTS.minusMinutes(1);
+    private static final Duration LONGEST_WAIT = JoinRequest.LIFETIME.minusMinutes(1);
 
     private final JoinClient client;
-    private final List<Endpoint> masters;
+    private final List<HostPort> masters;
     private final Clock clock;
     private final Runnable waiting;
     private final Consumer<String> notes;
@@ -43,7 +43,7 @@ final class Admittance {
      */
     Admittance(
             JoinClient client,
-            List<Endpoint> masters,
+            List<HostPort> masters,
             Clock clock,
             Runnable waiting,
             Consumer<String> notes) {
@@ -60,7 +60,7 @@ final class Admittance {
         long heard = begun;
         boolean told = false;
         for (int i = 0; ; i++) {
-            Endpoint master = masters.get(i % masters.size());
+            HostPort master = masters.get(i % masters.size());
             String why;
             try {
                 request.put("clockMillis", clock.millis());
@@ -105,7 +105,7 @@ final class Admittance {
         return problem instanceof Problem.Unavailable || problem instanceof Problem.Unknown;
     }
 
-    private static ProblemException unanswered(Endpoint master, String why) {
+    private static ProblemException unanswered(HostPort master, String why) {
         return new ProblemException(
                 new Problem.Failed(
                         UNANSWERED,

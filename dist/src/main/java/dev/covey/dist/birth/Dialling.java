@@ -1,9 +1,9 @@
 package dev.covey.dist.birth;
 
 import dev.covey.dist.birth.AtOnce.Question;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.task.Tasks;
@@ -38,7 +38,7 @@ final class Dialling {
     private final Tasks tasks;
     private final List<String> faults = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Map<String, Endpoint> open = new ConcurrentHashMap<>();
+    private final Map<String, HostPort> open = new ConcurrentHashMap<>();
 
     Dialling(JoinClient client, NodePlan plan, boolean asMember, Tasks tasks) {
         this.client = client;
@@ -103,7 +103,7 @@ final class Dialling {
     private record Use(String name, int port) {}
 
     private List<Use> uses(Seen master) {
-        Ports ports = master.ports();
+        NodePorts ports = master.ports();
         Use raft = new Use("raft", ports.raft());
         if (master.witness()) {
             return List.of(raft);
@@ -113,8 +113,8 @@ final class Dialling {
         return asMember ? List.of(https, agents, raft) : List.of(https, agents);
     }
 
-    private Question<List<Said>> out(Seen master, Link link, Use use) {
-        Endpoint at = new Endpoint(link.address(), use.port());
+    private Question<List<Said>> out(Seen master, NodeLink link, Use use) {
+        HostPort at = new HostPort(link.address(), use.port());
         boolean needed = master.needs(link, plan.links());
         return new Question<>(
                 () ->
@@ -124,7 +124,7 @@ final class Dialling {
                 List.of(unreached(master, link, use, "it does not answer in time", needed)));
     }
 
-    private Optional<String> https(Seen master, Endpoint at) {
+    private Optional<String> https(Seen master, HostPort at) {
         Optional<String> fault = client.fault(at);
         if (fault.isEmpty()) {
             open.putIfAbsent(master.name(), at);
@@ -132,7 +132,7 @@ final class Dialling {
         return fault;
     }
 
-    private static Optional<String> answers(Endpoint at) {
+    private static Optional<String> answers(HostPort at) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(at.host(), at.port()), CONNECT_MILLIS);
             return Optional.empty();
@@ -143,7 +143,7 @@ final class Dialling {
         }
     }
 
-    private static Said unreached(Seen master, Link link, Use use, String why, boolean needed) {
+    private static Said unreached(Seen master, NodeLink link, Use use, String why, boolean needed) {
         return new Said(
                 "Expected to reach %s '%s' from here on link%d, %s, TCP port %d (%s), but: %s. Start it, or open that port there for this machine."
                         .formatted(
@@ -158,13 +158,13 @@ final class Dialling {
     }
 
     private Question<List<Said>> back(Seen master, ObjectNode body, Doorway doorway) {
-        Endpoint at = Optional.ofNullable(open.get(master.name())).orElseThrow();
+        HostPort at = Optional.ofNullable(open.get(master.name())).orElseThrow();
         return new Question<>(
                 () -> dialledBack(master, at, body, doorway),
                 List.of(unasked(master, "it does not answer in time")));
     }
 
-    private List<Said> dialledBack(Seen master, Endpoint at, ObjectNode body, Doorway doorway) {
+    private List<Said> dialledBack(Seen master, HostPort at, ObjectNode body, Doorway doorway) {
         try {
             List<Said> all = new ArrayList<>();
             for (JsonNode found : client.send(at, "/v1/join:dial", body).path("results")) {
@@ -219,7 +219,7 @@ final class Dialling {
     private String best() {
         return plan.links().stream()
                 .reduce((a, b) -> b.priority() > a.priority() ? b : a)
-                .map(Link::address)
+                .map(NodeLink::address)
                 .orElse("");
     }
 }

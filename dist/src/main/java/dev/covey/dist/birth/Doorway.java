@@ -1,6 +1,6 @@
 package dev.covey.dist.birth;
 
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
@@ -44,7 +44,7 @@ final class Doorway implements AutoCloseable {
     }
 
     /** Starts listening on the ports. */
-    static Doorway open(String listen, Ports ports, DialProof proof, Tasks tasks) {
+    static Doorway open(String listen, NodePorts ports, DialProof proof, Tasks tasks) {
         Doorway doorway = new Doorway(proof, tasks);
         for (int port : List.of(ports.https(), ports.agents(), ports.raft())) {
             doorway.open(listen, port);

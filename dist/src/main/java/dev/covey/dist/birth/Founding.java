@@ -2,7 +2,7 @@ package dev.covey.dist.birth;
 
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.ca.CertificateOrder;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
@@ -35,7 +35,7 @@ public final class Founding {
             DataDirectory directory,
             String clusterName,
             NodePlan plan,
-            Set<Role> roles,
+            Set<NodeRole> roles,
             String adminPassword) {
         directory.checkEmpty();
         try {
@@ -60,7 +60,7 @@ public final class Founding {
         }
     }
 
-    private NodeFile node(String clusterName, NodePlan plan, Set<Role> roles) {
+    private NodeFile node(String clusterName, NodePlan plan, Set<NodeRole> roles) {
         return new NodeFile(
                 ids.id(),
                 clusterName,

@@ -1,6 +1,6 @@
 package dev.covey.dist.birth;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -41,9 +41,9 @@ final class JoinClient {
     }
 
     /** Returns the first reachable master of the cluster, or adds the reasons to {@code faults}. */
-    Optional<Endpoint> reachable(List<String> faults) {
+    Optional<HostPort> reachable(List<String> faults) {
         List<String> why = new ArrayList<>();
-        for (Endpoint master : string.masters()) {
+        for (HostPort master : string.masters()) {
             Optional<String> fault = fault(master, LONGEST_CONNECT);
             if (fault.isEmpty()) {
                 return Optional.of(master);
@@ -58,11 +58,11 @@ final class JoinClient {
     }
 
     /** Returns why no master of this cluster responds at the endpoint; empty if one does. */
-    Optional<String> fault(Endpoint master) {
+    Optional<String> fault(HostPort master) {
         return fault(master, LONGEST_LOOK);
     }
 
-    private Optional<String> fault(Endpoint master, Duration longest) {
+    private Optional<String> fault(HostPort master, Duration longest) {
         try {
             var _ = exchange(HttpRequest.newBuilder(uri(master, "/healthz")).GET(), longest);
             return Optional.empty();
@@ -72,7 +72,7 @@ final class JoinClient {
     }
 
     /** Sends a request that contains the join secret; throws a problem on any failure. */
-    JsonNode send(Endpoint master, String path, JsonNode body) {
+    JsonNode send(HostPort master, String path, JsonNode body) {
         try {
             return ask(master, path, body);
         } catch (IOException e) {
@@ -85,7 +85,7 @@ final class JoinClient {
     }
 
     /** Sends a request. An {@code IOException} means that the outcome is unknown. */
-    JsonNode ask(Endpoint master, String path, JsonNode body) throws IOException {
+    JsonNode ask(HostPort master, String path, JsonNode body) throws IOException {
         HttpResponse<byte[]> answer =
                 exchange(
                         HttpRequest.newBuilder(uri(master, path))
@@ -138,9 +138,9 @@ final class JoinClient {
      * Builds the URI from the IP address, because a host name would override the cluster's SNI
      * name.
      */
-    private static URI uri(Endpoint master, String path) throws UnknownHostException {
+    private static URI uri(HostPort master, String path) throws UnknownHostException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
-        return URI.create("https://" + new Endpoint(address, master.port()) + path);
+        return URI.create("https://" + new HostPort(address, master.port()) + path);
     }
 
     /** Why a connection failed, in words. */

@@ -1,12 +1,13 @@
 package dev.covey.dist.birth;
 
+import dev.covey.model.NodeLink;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -89,7 +90,7 @@ public final class Joining {
      * Runs all local and remote checks without joining, and returns the master that responded.
      * Throws one error that lists every failure, including those in {@code known}.
      */
-    public Endpoint check(
+    public HostPort check(
             JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
         P256Key key =
                 directory.unfinished()
@@ -98,7 +99,7 @@ public final class Joining {
         return check(string, directory, plan, known, key);
     }
 
-    private Endpoint check(
+    private HostPort check(
             JoinString string,
             DataDirectory directory,
             NodePlan plan,
@@ -116,10 +117,10 @@ public final class Joining {
     }
 
     private static boolean mayVote(JoinString string) {
-        return string.roles().stream().anyMatch(Role::mayVote);
+        return string.roles().stream().anyMatch(NodeRole::mayVote);
     }
 
-    private Endpoint checked(
+    private HostPort checked(
             JoinString string,
             DataDirectory directory,
             NodePlan plan,
@@ -129,11 +130,11 @@ public final class Joining {
         List<String> faults = new ArrayList<>(known);
         faults.addAll(plan.faults(directory.root(), string.roles(), clock.instant()));
         JoinClient client = new JoinClient(string, clock);
-        Optional<Endpoint> answers = client.reachable(faults);
+        Optional<HostPort> answers = client.reachable(faults);
         answers.ifPresent(
-                endpoint -> {
+                port -> {
                     ObjectNode body = request(string, plan, key);
-                    JsonNode check = client.send(endpoint, "/v1/join:check", body);
+                    JsonNode check = client.send(port, "/v1/join:check", body);
                     check.path("faults").forEach(f -> faults.add(f.path("detail").asString("")));
                     if (check.path("masters").isEmpty()) {
                         throw new ProblemException(
@@ -170,7 +171,7 @@ public final class Joining {
         }
         // Fail on a locked directory before contacting any master.
         directory.holder().ifPresent(_ -> directory.lock().close());
-        Endpoint master = check(string, directory, plan, List.of());
+        HostPort master = check(string, directory, plan, List.of());
         try (DirectoryLock _ = directory.begin()) {
             IdentityDirectory identities = new IdentityDirectory(directory.pki());
             P256Key key = identities.key();
@@ -190,8 +191,8 @@ public final class Joining {
             NodePlan plan,
             P256Key key,
             boolean again,
-            Endpoint first) {
-        List<Endpoint> masters =
+            HostPort first) {
+        List<HostPort> masters =
                 Stream.concat(Stream.of(first), string.masters().stream()).distinct().toList();
         try {
             return new Admittance(
@@ -238,9 +239,9 @@ public final class Joining {
         return body;
     }
 
-    private record Roles(java.util.Set<Role> roles) {}
+    private record Roles(java.util.Set<NodeRole> roles) {}
 
-    private record Links(List<dev.covey.model.Link> links) {}
+    private record Links(List<NodeLink> links) {}
 
     private static void store(
             JoinReply reply, DataDirectory directory, IdentityDirectory identities, P256Key key) {

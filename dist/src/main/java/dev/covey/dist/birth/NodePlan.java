@@ -3,11 +3,11 @@ package dev.covey.dist.birth;
 import dev.covey.dist.preflight.GivenCertificate;
 import dev.covey.dist.preflight.OwnAddress;
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +23,9 @@ import java.util.Set;
 public record NodePlan(
         String name,
         String zone,
-        List<Link> links,
+        List<NodeLink> links,
         String publicAddress,
-        Ports ports,
+        NodePorts ports,
         String listen,
         Optional<Path> certificate,
         Optional<Path> certificateKey) {
@@ -36,11 +36,11 @@ public record NodePlan(
     }
 
     /** Returns a message for each failed preflight check. */
-    public List<String> faults(Path dataDirectory, Set<Role> roles, Instant now) {
+    public List<String> faults(Path dataDirectory, Set<NodeRole> roles, Instant now) {
         List<String> faults = new ArrayList<>(Preflight.disk(dataDirectory));
         faults.addAll(Preflight.ports(listen, ports, roles));
-        faults.addAll(Preflight.addresses(links.stream().map(Link::address).toList()));
-        if (roles.stream().anyMatch(Role::mayVote)) {
+        faults.addAll(Preflight.addresses(links.stream().map(NodeLink::address).toList()));
+        if (roles.stream().anyMatch(NodeRole::mayVote)) {
             links.stream()
                     .filter(link -> OwnAddress.excludes(listen, link.address()))
                     .map(this::unheard)
@@ -50,7 +50,7 @@ public record NodePlan(
         return faults;
     }
 
-    private String unheard(Link link) {
+    private String unheard(NodeLink link) {
         return "Expected --link%d to be where this node listens, but it is %s and --listen is %s: other nodes could not connect. Leave one of the two out."
                 .formatted(link.number(), link.address(), listen);
     }

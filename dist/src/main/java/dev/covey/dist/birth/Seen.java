@@ -1,7 +1,7 @@
 package dev.covey.dist.birth;
 
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param links all of them; a master that tells of none has one at its address
  */
 record Seen(
-        String name, boolean witness, String address, boolean lost, List<Link> links, Ports ports) {
+        String name, boolean witness, String address, boolean lost, List<NodeLink> links, NodePorts ports) {
 
     Seen {
         links = List.copyOf(links);
@@ -24,24 +24,24 @@ record Seen(
 
     static Seen of(JsonNode master) {
         String address = master.path("address").asString("");
-        List<Link> links = new ArrayList<>();
-        master.path("links").forEach(link -> links.add(Json.read(link, Link.class)));
+        List<NodeLink> links = new ArrayList<>();
+        master.path("links").forEach(link -> links.add(Json.read(link, NodeLink.class)));
         return new Seen(
                 master.path("name").asString(""),
                 master.path("witness").asBoolean(false),
                 address,
                 master.path("lost").asBoolean(false),
-                links.isEmpty() ? List.of(new Link(0, address, 0)) : links,
-                Json.read(master.path("ports"), Ports.class));
+                links.isEmpty() ? List.of(new NodeLink(0, address, 0)) : links,
+                Json.read(master.path("ports"), NodePorts.class));
     }
 
     /** Returns whether a link is required: the preferred link, and those that both nodes have. */
-    boolean needs(Link link, List<Link> others) {
+    boolean needs(NodeLink link, List<NodeLink> others) {
         return link.address().equals(address) || has(others, link.number());
     }
 
     /** Whether a link with the same number is among them. */
-    static boolean has(List<Link> links, int number) {
+    static boolean has(List<NodeLink> links, int number) {
         return links.stream().anyMatch(link -> link.number() == number);
     }
 }

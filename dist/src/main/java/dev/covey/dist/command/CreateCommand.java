@@ -4,7 +4,7 @@ import dev.covey.cli.command.Connection;
 import dev.covey.dist.birth.Founding;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.password.PasswordRule;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
@@ -51,7 +51,7 @@ final class CreateCommand implements Runnable {
     static String found(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
         Ids ids = Ids.secure();
         String password = PasswordRule.make(ids::secret);
-        Set<Role> roles = noWorker ? Set.of(Role.MASTER) : Set.of(Role.MASTER, Role.WORKER);
+        Set<NodeRole> roles = noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
         NodePlan.check(plan.faults(directory.root(), roles, Clock.system().instant()));
         new Founding(Clock.system(), ids).found(directory, name, plan, roles, password);
         return password;

@@ -3,9 +3,9 @@ package dev.covey.dist.command;
 import dev.covey.cli.client.Client;
 import dev.covey.cli.client.Refusal;
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Ports;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,9 +77,9 @@ final class FirstSteps {
 
     /** Validates the inbound options before anything is created. */
     static void check(String masquerade, @Nullable Integer port) {
-        Endpoint.parse("--masquerade", masquerade, HTTPS);
+        HostPort.parse("--masquerade", masquerade, HTTPS);
         if (port != null) {
-            Check.port("--inbound-port", port);
+            FieldChecks.port("--inbound-port", port);
         }
     }
 
@@ -87,8 +87,8 @@ final class FirstSteps {
      * Returns 443 if it is free and the port base is the default, otherwise the base's inbound
      * port.
      */
-    static int port(String listen, Ports ports) {
-        boolean usual = ports.equals(Ports.at(Ports.DEFAULT_BASE));
+    static int port(String listen, NodePorts ports) {
+        boolean usual = ports.equals(NodePorts.at(NodePorts.DEFAULT_BASE));
         return usual && Preflight.free(listen, HTTPS) ? HTTPS : ports.inbound();
     }
 }

@@ -2,7 +2,7 @@ package dev.covey.dist.command;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.join.JoinString;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -17,7 +17,7 @@ final class FollowCommand extends JoinCommand {
 
     @Override
     void check(JoinString string) {
-        if (!string.roles().contains(Role.OBSERVER)) {
+        if (!string.roles().contains(NodeRole.OBSERVER)) {
             throw new ProblemException(
                     new Problem.Conflict(
                             "not_for_observers",

@@ -9,7 +9,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Version;
 import dev.covey.dist.witness.Seat;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -110,7 +110,7 @@ class JoinCommand implements Runnable {
         return true;
     }
 
-    private void tellOf(Endpoint master) {
+    private void tellOf(HostPort master) {
         connection
                 .output()
                 .done(

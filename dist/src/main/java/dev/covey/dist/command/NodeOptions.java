@@ -7,8 +7,8 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.OwnAddress;
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.time.Clock;
@@ -89,10 +89,10 @@ final class NodeOptions {
 
     /** Turns the options into a plan; what is missing is found out from the machine. */
     NodePlan plan() {
-        List<Link> all = links.links();
+        List<NodeLink> all = links.links();
         if (all.isEmpty()) {
             all.add(
-                    new Link(
+                    new NodeLink(
                             0,
                             listen == null || OwnAddress.isWildcard(listen)
                                     ? OwnAddress.find()
@@ -104,7 +104,7 @@ final class NodeOptions {
                 or(zone, ""),
                 all,
                 or(publicAddress, all.getFirst().address()),
-                Ports.at(or(portBase, Ports.DEFAULT_BASE)),
+                NodePorts.at(or(portBase, NodePorts.DEFAULT_BASE)),
                 or(listen, "0.0.0.0"),
                 Optional.ofNullable(certificate),
                 Optional.ofNullable(certificateKey));
@@ -154,13 +154,13 @@ final class NodeOptions {
 
     private List<String> refusals(NodeFile node) {
         List<String> refusals = new ArrayList<>();
-        Ports ports = node.ports();
-        if (portBase != null && !Ports.at(portBase).equals(ports)) {
+        NodePorts ports = node.ports();
+        if (portBase != null && !NodePorts.at(portBase).equals(ports)) {
             refusals.add(
                     "Expected --port-base %d, which this node was created with, but it is %d. Omit the option: other nodes depend on these ports. To use different ports, create another node with its own --data-dir."
-                            .formatted(ports.https() - Ports.at(1).https() + 1, portBase));
+                            .formatted(ports.https() - NodePorts.at(1).https() + 1, portBase));
         }
-        for (Link link : links.links()) {
+        for (NodeLink link : links.links()) {
             if (!node.links().contains(link)) {
                 refusals.add(
                         "Expected --link%1$d to match the node's original link, but it is %2$s. Omit the option: other nodes depend on these links. To change them, run 'covey node readdress' on a master."

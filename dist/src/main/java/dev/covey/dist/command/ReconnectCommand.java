@@ -7,8 +7,8 @@ import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
 import dev.covey.dist.service.Background;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Ports;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.time.Clock;
@@ -41,7 +41,7 @@ final class ReconnectCommand implements Runnable {
             throw conflict(
                     "is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
-        Endpoint at = Endpoint.parse("master", master, Ports.at(Ports.DEFAULT_BASE).agents());
+        HostPort at = HostPort.parse("master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
         Background service = Background.of(Home.find(), directory.root());
         boolean runs = directory.holder().isPresent();
         if (runs && !service.installed()) {

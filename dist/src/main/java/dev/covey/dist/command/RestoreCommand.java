@@ -15,7 +15,7 @@ import dev.covey.dist.recovery.Restoration;
 import dev.covey.master.backup.archive.Archive;
 import dev.covey.master.backup.s3.Access;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
@@ -73,7 +73,7 @@ final class RestoreCommand implements Runnable {
         Archive archive = archive(directory, output);
         Restoration restoration = new Restoration(directory, clock, Ids.secure());
         NodePlan plan = options.plan(Restoration.formerAddress(archive));
-        NodePlan.check(plan.faults(directory.root(), Set.of(Role.MASTER), clock.instant()));
+        NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
         NodeFile node = restoration.restore(archive, plan);
         output.note(
                 "Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
@@ -117,7 +117,7 @@ final class RestoreCommand implements Runnable {
         if (!from.startsWith(BackupSchedule.BUCKET)) {
             return Optional.empty();
         }
-        String region = bucket.region().orElse(BackupSchedule.USUAL_REGION);
+        String region = bucket.region().orElse(BackupSchedule.DEFAULT_REGION);
         return Optional.of(
                 new Access(
                         URI.create(bucket.endpoint().orElse(BackupSchedule.endpoint(region))),

@@ -1,6 +1,6 @@
 package dev.covey.dist.contact;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
@@ -48,7 +48,7 @@ public final class Epochs {
      * @param id its node id
      * @param doors its API endpoints, best first
      */
-    public record Whom(String id, List<Endpoint> doors) {
+    public record Whom(String id, List<HostPort> doors) {
         /** Copies the list. */
         public Whom {
             doors = List.copyOf(doors);
@@ -104,7 +104,7 @@ public final class Epochs {
             return CompletableFuture.completedFuture(
                     new Heard.Silence(whom.id(), String.join("; ", why)));
         }
-        Endpoint at = whom.doors().get(door);
+        HostPort at = whom.doors().get(door);
         return get(client, at)
                 .<Heard>thenApply(answer -> heard(whom.id(), answer))
                 .exceptionallyCompose(
@@ -132,11 +132,11 @@ public final class Epochs {
         };
     }
 
-    private static CompletableFuture<HttpResponse<byte[]>> get(HttpClient client, Endpoint at) {
+    private static CompletableFuture<HttpResponse<byte[]>> get(HttpClient client, HostPort at) {
         try {
             // Use the IP address: a host name would override the cluster's SNI name.
             String address = InetAddress.getByName(at.host()).getHostAddress();
-            URI uri = URI.create("https://" + new Endpoint(address, at.port()) + "/v1/epoch");
+            URI uri = URI.create("https://" + new HostPort(address, at.port()) + "/v1/epoch");
             return client.sendAsync(
                     HttpRequest.newBuilder(uri).timeout(ANSWER).GET().build(),
                     HttpResponse.BodyHandlers.limiting(

@@ -1,8 +1,8 @@
 package dev.covey.dist.contact;
 
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Ports;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -54,7 +54,7 @@ public final class KnownMasters {
      * @param https its API endpoint
      * @param agents its agent endpoints, best link first
      */
-    public record Known(String id, Endpoint https, List<Endpoint> agents) {}
+    public record Known(String id, HostPort https, List<HostPort> agents) {}
 
     /** Returns all masters, starting with the last known active one. */
     public List<Known> all() {
@@ -71,13 +71,13 @@ public final class KnownMasters {
     private static Known known(Master master) {
         return new Known(
                 master.getId(),
-                Endpoint.parse("https", master.getHttps(), Ports.at(Ports.DEFAULT_BASE).https()),
+                HostPort.parse("https", master.getHttps(), NodePorts.at(NodePorts.DEFAULT_BASE).https()),
                 IntStream.range(0, master.getAddressesCount())
                         .mapToObj(master::getAddresses)
                         .map(
                                 a ->
-                                        Endpoint.parse(
-                                                "agents", a, Ports.at(Ports.DEFAULT_BASE).agents()))
+                                        HostPort.parse(
+                                                "agents", a, NodePorts.at(NodePorts.DEFAULT_BASE).agents()))
                         .toList());
     }
 
@@ -87,7 +87,7 @@ public final class KnownMasters {
      *
      * @param agents the agent endpoint
      */
-    public void moved(Endpoint agents) {
+    public void moved(HostPort agents) {
         String text =
                 SecretFile.readText(directory.masters(), LARGEST_LIST)
                         .orElseThrow(() -> missing(directory.masters()));
@@ -157,9 +157,9 @@ public final class KnownMasters {
      * Builds the URI from the IP address, because a host name would override the cluster's SNI
      * name.
      */
-    public static URI uri(Endpoint master, String path) throws IOException {
+    public static URI uri(HostPort master, String path) throws IOException {
         String address = InetAddress.getByName(master.host()).getHostAddress();
-        return URI.create("https://" + new Endpoint(address, master.port()) + path);
+        return URI.create("https://" + new HostPort(address, master.port()) + path);
     }
 
     /** Describes a connection failure for users. */

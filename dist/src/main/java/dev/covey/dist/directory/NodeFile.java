@@ -1,10 +1,10 @@
 package dev.covey.dist.directory;
 
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,52 +22,52 @@ public record NodeFile(
         String clusterName,
         String nodeId,
         String name,
-        Set<Role> roles,
+        Set<NodeRole> roles,
         String zone,
-        List<Link> links,
+        List<NodeLink> links,
         String publicAddress,
-        Ports ports,
+        NodePorts ports,
         String listen,
         Optional<String> certificate,
         Optional<String> certificateKey,
         boolean founder) {
 
     public NodeFile {
-        Check.id("clusterId", clusterId);
-        Check.id("nodeId", nodeId);
-        Check.name("name", name);
-        Check.name("clusterName", clusterName);
-        Check.text("zone", zone, 0, 63);
-        Check.host("publicAddress", publicAddress);
-        Check.host("listen", listen);
+        FieldChecks.id("clusterId", clusterId);
+        FieldChecks.id("nodeId", nodeId);
+        FieldChecks.name("name", name);
+        FieldChecks.name("clusterName", clusterName);
+        FieldChecks.text("zone", zone, 0, 63);
+        FieldChecks.host("publicAddress", publicAddress);
+        FieldChecks.host("listen", listen);
         roles = Set.copyOf(roles);
         links = List.copyOf(links);
     }
 
     /** True if this node keeps the database and serves the API. */
     public boolean master() {
-        return roles.contains(Role.MASTER);
+        return roles.contains(NodeRole.MASTER);
     }
 
     /** True if this node only votes. */
     public boolean witness() {
-        return roles.contains(Role.WITNESS);
+        return roles.contains(NodeRole.WITNESS);
     }
 
     /** True if this node holds the database: a master or a witness. */
     public boolean mayVote() {
-        return roles.stream().anyMatch(Role::mayVote);
+        return roles.stream().anyMatch(NodeRole::mayVote);
     }
 
     /** True if this node carries traffic. */
     public boolean worker() {
-        return roles.contains(Role.WORKER);
+        return roles.contains(NodeRole.WORKER);
     }
 
     /** Returns the local endpoint of one of the node's ports, on loopback if possible. */
-    public Endpoint within(int port) {
+    public HostPort within(int port) {
         boolean all = listen.equals("0.0.0.0") || listen.equals("::");
-        return new Endpoint(all ? "127.0.0.1" : listen, port);
+        return new HostPort(all ? "127.0.0.1" : listen, port);
     }
 
     /** Returns a copy with a different listen address and console certificate. */
@@ -93,7 +93,7 @@ public record NodeFile(
      * Returns a copy with different roles. Clears {@code founder}, so that the node never
      * bootstraps again.
      */
-    public NodeFile with(Set<Role> otherRoles) {
+    public NodeFile with(Set<NodeRole> otherRoles) {
         return new NodeFile(
                 clusterId,
                 clusterName,

@@ -3,7 +3,7 @@ package dev.covey.dist.doctor;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,7 @@ final class Diagnosis {
                         .put("name", file.name())
                         .put("publicAddress", file.publicAddress())
                         .putArray("roles");
-        file.roles().stream().sorted().forEach(role -> roles.add(Words.of(role)));
+        file.roles().stream().sorted().forEach(role -> roles.add(EnumNames.of(role)));
         for (String id : seen.replies().keySet()) {
             masters.addObject().put("node", id).put("name", seen.name(id));
             if (!id.equals(file.nodeId())) {

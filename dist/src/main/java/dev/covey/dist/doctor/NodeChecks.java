@@ -7,7 +7,7 @@ import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.preflight.OwnAddress;
 import dev.covey.master.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,14 +83,14 @@ record NodeChecks(Observation seen) {
     }
 
     /** The links as the cluster has them; the node's own file keeps those of its join. */
-    private List<Link> links() {
+    private List<NodeLink> links() {
         JsonNode links = seen.node(seen.self().id()).path("links");
         return links.isEmpty()
                 ? seen.self().file().links()
                 : links.valueStream()
                         .map(
                                 link ->
-                                        new Link(
+                                        new NodeLink(
                                                 link.path("number").asInt(0),
                                                 link.path("address").asString(""),
                                                 link.path("priority").asInt(0)))
@@ -117,7 +117,7 @@ record NodeChecks(Observation seen) {
 
     private Finding address() {
         NodeFile file = seen.self().file();
-        for (Link link : links()) {
+        for (NodeLink link : links()) {
             if (isGone(link.address())) {
                 return moved(link);
             }
@@ -132,10 +132,10 @@ record NodeChecks(Observation seen) {
             }
         }
         return Finding.ok(
-                "address", links().stream().map(Link::address).collect(Collectors.joining(", ")));
+                "address", links().stream().map(NodeLink::address).collect(Collectors.joining(", ")));
     }
 
-    private Finding moved(Link gone) {
+    private Finding moved(NodeLink gone) {
         LocalNode self = seen.self();
         String found = "this machine no longer has the node's address " + gone.address();
         if (OwnAddress.isLoopback(self.address())
@@ -172,7 +172,7 @@ record NodeChecks(Observation seen) {
                 : Finding.warn("address", found, remedy + ", unless that was done.");
     }
 
-    private static String option(Link link, String address) {
+    private static String option(NodeLink link, String address) {
         return "--link"
                 + link.number()
                 + " "

@@ -6,7 +6,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.master.connectivity.PortProbe;
 import dev.covey.master.connectivity.ProbeRound;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -50,7 +50,7 @@ final class Observer {
         NodeIdentity identity = known.identity();
         try (Tasks tasks = new Tasks("status")) {
             long deadline = clock.nanos() + client.timeout().multipliedBy(3).toNanos();
-            Map<String, List<Endpoint>> ports = new LinkedHashMap<>();
+            Map<String, List<HostPort>> ports = new LinkedHashMap<>();
             masters.forEach(master -> ports.put(master.id(), endpoints(master, masters)));
             // Platform threads keep the handshakes from delaying the probes on a single processor.
             ProbeRound round = new ProbeRound(ports, client.step(), tasks::executeHeavy, clock);
@@ -95,23 +95,23 @@ final class Observer {
                                                                                 .contains(address))
                                                         .count()
                                                 == 1)
-                .map(Endpoint::host);
+                .map(HostPort::host);
     }
 
     /** The list of masters omits the database's port; it always follows the agents' port. */
-    private List<Endpoint> endpoints(Known master, List<Known> all) {
+    private List<HostPort> endpoints(Known master, List<Known> all) {
         int agents = master.agents().getFirst().port();
         List<Integer> ports =
                 file.mayVote()
                         ? List.of(master.https().port(), agents, agents + 1)
                         : List.of(master.https().port(), agents);
         return hosts(master, all)
-                .flatMap(host -> ports.stream().map(port -> new Endpoint(host, port)))
+                .flatMap(host -> ports.stream().map(port -> new HostPort(host, port)))
                 .toList();
     }
 
     private Future<MasterReply> ask(Known master, String host, NodeIdentity identity, Tasks tasks) {
-        Endpoint address = new Endpoint(host, master.https().port());
+        HostPort address = new HostPort(host, master.https().port());
         var task =
                 new FutureTask<>(
                         () -> orLocally(master, client.ask(master.id(), address, identity)));

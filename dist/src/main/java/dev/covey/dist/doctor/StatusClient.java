@@ -5,7 +5,7 @@ import dev.covey.cli.client.SingleRequest;
 import dev.covey.cli.client.Target;
 import dev.covey.cli.client.UnixSocket;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.tls.LiveCredentials;
@@ -48,7 +48,7 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
     }
 
     /** Asks with this node's certificate. It ignores dates, as members do among themselves. */
-    MasterReply ask(String master, Endpoint address, NodeIdentity identity) {
+    MasterReply ask(String master, HostPort address, NodeIdentity identity) {
         Socket tcp = new Socket(java.net.Proxy.NO_PROXY);
         try (tcp) {
             tcp.connect(new InetSocketAddress(address.host(), address.port()), millis(step()));

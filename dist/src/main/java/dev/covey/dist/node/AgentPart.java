@@ -39,7 +39,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.HealthServer;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.program.Version;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.Loop;
@@ -220,7 +220,7 @@ final class AgentPart implements AutoCloseable {
         return new WireGuard(
                 around.node().nodeId(),
                 directory.resolve("tunnel.key"),
-                Ports.tunnels(around.node().ports()),
+                NodePorts.tunnels(around.node().ports()),
                 System.getenv().getOrDefault("PATH", ""),
                 around.ids()::secret);
     }

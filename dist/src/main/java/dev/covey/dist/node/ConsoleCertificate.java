@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.Renewal;
@@ -64,7 +64,7 @@ final class ConsoleCertificate {
         return Stream.of(told, known, stable).flatMap(hosts -> hosts).collect(Collectors.toSet());
     }
 
-    private static Stream<String> hosts(String publicAddress, Collection<Link> links) {
-        return Stream.concat(Stream.of(publicAddress), links.stream().map(Link::address));
+    private static Stream<String> hosts(String publicAddress, Collection<NodeLink> links) {
+        return Stream.concat(Stream.of(publicAddress), links.stream().map(NodeLink::address));
     }
 }

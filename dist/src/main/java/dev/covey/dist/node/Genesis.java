@@ -5,10 +5,10 @@ import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Ordered;
@@ -32,12 +32,12 @@ final class Genesis {
         }
         Draft draft = new Draft(view);
         draft.create(
-                Meta.first(node.clusterId(), node.clusterName(), now),
+                ResourceMeta.first(node.clusterId(), node.clusterName(), now),
                 OwnClusterSpec.initial(node.clusterName()));
-        draft.create(Meta.first(node.nodeId(), node.name(), now), first(node, keyPin));
+        draft.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
         draft.create(
-                Meta.first(ids.id(), "admin", now),
-                new AdminSpec(Permission.ADMIN, passwordHash, false));
+                ResourceMeta.first(ids.id(), "admin", now),
+                new AdminSpec(AccessRole.ADMIN, passwordHash, false));
         draft.audit(
                 Ordered.id(now, ids),
                 now,

@@ -6,7 +6,7 @@ import dev.covey.master.reign.Seat;
 import dev.covey.master.rotation.NextKeys;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.ca.Authority;
 import dev.covey.pki.ca.CertificateOrder;
@@ -70,12 +70,12 @@ final class Keys implements Seals, Issuer {
     }
 
     @Override
-    public Sealed seal(String row, String secret) {
+    public SealedSecret seal(String row, String secret) {
         return sealer.seal(row, secret);
     }
 
     @Override
-    public String open(String row, Sealed sealed) {
+    public String open(String row, SealedSecret sealed) {
         return sealer.openText(row, sealed);
     }
 

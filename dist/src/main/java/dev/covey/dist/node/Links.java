@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.LiveKeys;
@@ -109,7 +109,7 @@ final class Links implements Dialer, AutoCloseable {
         Optional.ofNullable(carriers.remove(master)).ifPresent(Carrier::close);
     }
 
-    private static Optional<Endpoint> at(Carrier carrier, Door door) {
+    private static Optional<HostPort> at(Carrier carrier, Door door) {
         try {
             return Optional.of(carrier.at(door));
         } catch (IOException e) {
@@ -119,17 +119,17 @@ final class Links implements Dialer, AutoCloseable {
     }
 
     /** Returns the local proxy for a master's service, or else its direct address. */
-    Endpoint to(String master, Door door, Endpoint own) {
+    HostPort to(String master, Door door, HostPort own) {
         return proxy(master, door).orElse(own);
     }
 
     /** Returns the local port that forwards to a service of a master with several links. */
-    Optional<Endpoint> proxy(String master, Door door) {
+    Optional<HostPort> proxy(String master, Door door) {
         return Optional.ofNullable(carriers.get(master)).flatMap(carrier -> at(carrier, door));
     }
 
     @Override
-    public Line dial(String master, Endpoint address, Listener listener) {
+    public Line dial(String master, HostPort address, Listener listener) {
         return dialer.dial(master, to(master, Door.AGENTS, address), listener);
     }
 

@@ -4,7 +4,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.Preflight;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
@@ -130,8 +130,8 @@ final class Mastership implements AutoCloseable {
 
     private void standUp() {
         LOG.info("this node becomes a master");
-        Set<Role> roles = new HashSet<>(around.node().roles());
-        roles.add(Role.MASTER);
+        Set<NodeRole> roles = new HashSet<>(around.node().roles());
+        roles.add(NodeRole.MASTER);
         NodeFile before = around.node();
         closeProbes();
         try {
@@ -159,9 +159,9 @@ final class Mastership implements AutoCloseable {
         LOG.info("this node is no longer a master");
         store().ifPresent(store -> WorkerCertificates.inherit(around, store.view()));
         stop();
-        Set<Role> roles = new HashSet<>(around.node().roles());
-        roles.remove(Role.MASTER);
-        roles.add(Role.WORKER);
+        Set<NodeRole> roles = new HashSet<>(around.node().roles());
+        roles.remove(NodeRole.MASTER);
+        roles.add(NodeRole.WORKER);
         become(around.node().with(roles));
         giveUp();
         openWorkerPort();

@@ -3,8 +3,8 @@ package dev.covey.dist.node;
 import dev.covey.cli.client.Client;
 import dev.covey.cli.client.Refusal;
 import dev.covey.master.provision.BirthJob;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Ports;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -17,7 +17,7 @@ record NewClusters(OwnApi own) implements BirthJob.Linkage {
     public String link(String name, String host, String caDigest, String token) {
         ObjectNode body = Json.object().put("name", name);
         body.putObject("link")
-                .put("address", new Endpoint(host, Ports.at(Ports.DEFAULT_BASE).https()).toString())
+                .put("address", new HostPort(host, NodePorts.at(NodePorts.DEFAULT_BASE).https()).toString())
                 .put("caDigest", caDigest)
                 .put("token", token);
         try {

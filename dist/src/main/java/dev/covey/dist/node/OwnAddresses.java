@@ -3,7 +3,7 @@ package dev.covey.dist.node;
 import dev.covey.agent.host.LentAddress;
 import dev.covey.agent.host.Neighbours;
 import dev.covey.master.address.HostAddresses;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.VirtualIp;
@@ -30,7 +30,7 @@ record OwnAddresses(String listen) implements HostAddresses {
         run(
                 ip,
                 () -> {
-                    Check.that(
+                    FieldChecks.that(
                             listen.equals("0.0.0.0") || listen.equals("::"),
                             "--listen of each master",
                             "0.0.0.0, so that it serves the virtual IP, too",

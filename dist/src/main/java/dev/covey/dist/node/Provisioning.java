@@ -11,7 +11,7 @@ import dev.covey.master.provision.Login;
 import dev.covey.master.provision.Server;
 import dev.covey.master.provision.Ssh;
 import dev.covey.master.provision.Vault;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -67,14 +67,14 @@ final class Provisioning implements Provisioner, PackageSource {
     }
 
     /** Where a server must be able to reach masters: the API to join, the agents' port to work. */
-    private static List<Endpoint> masters(Resources resources) {
+    private static List<HostPort> masters(Resources resources) {
         return resources.list(Type.NODE).stream()
                 .map(Resource::spec)
                 .filter(NodeSpec::master)
                 .flatMap(
                         spec ->
                                 Stream.of(spec.ports().https(), spec.ports().agents())
-                                        .map(port -> new Endpoint(spec.address(), port)))
+                                        .map(port -> new HostPort(spec.address(), port)))
                 .toList();
     }
 

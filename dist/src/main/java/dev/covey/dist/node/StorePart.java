@@ -2,7 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
@@ -52,7 +52,7 @@ final class StorePart implements MemberPart {
                 new StoreConfig(
                         node.nodeId(),
                         mode(node),
-                        new Endpoint(node.listen(), node.ports().raft()),
+                        new HostPort(node.listen(), node.ports().raft()),
                         around.directory().store(),
                         Home.etcd(),
                         view ->
@@ -107,12 +107,12 @@ final class StorePart implements MemberPart {
         }
 
         @Override
-        public List<Endpoint> addresses(String node) {
+        public List<HostPort> addresses(String node) {
             return spec(node).map(NodeSpec::peerAddresses).orElse(List.of());
         }
 
         @Override
-        public Optional<Endpoint> proxy(String node) {
+        public Optional<HostPort> proxy(String node) {
             return links.proxy(node, Door.GROUP);
         }
 

@@ -1,7 +1,7 @@
 package dev.covey.dist.preflight;
 
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,13 +29,13 @@ public final class Preflight {
     private Preflight() {}
 
     /** Checks the ports that a node with these roles will listen on. */
-    public static List<String> ports(String listen, Ports ports, Set<Role> roles) {
+    public static List<String> ports(String listen, NodePorts ports, Set<NodeRole> roles) {
         Map<String, Integer> wanted = new LinkedHashMap<>();
-        if (roles.contains(Role.MASTER)) {
+        if (roles.contains(NodeRole.MASTER)) {
             wanted.put("console and API", ports.https());
             wanted.put("agents", ports.agents());
         }
-        if (roles.stream().anyMatch(Role::mayVote)) {
+        if (roles.stream().anyMatch(NodeRole::mayVote)) {
             wanted.put("masters", ports.raft());
         }
         List<String> faults = new ArrayList<>();

@@ -2,8 +2,8 @@ package dev.covey.dist.recovery;
 
 import dev.covey.dist.contact.Epochs.Whom;
 import dev.covey.master.command.fleet.DeleteNode;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * @param doors where its API may be, best first
  * @param inbounds how many inbounds go with it
  */
-record Candidate(String id, String name, List<Endpoint> doors, int inbounds) {
+record Candidate(String id, String name, List<HostPort> doors, int inbounds) {
 
     Candidate {
         doors = List.copyOf(doors);
@@ -76,24 +76,24 @@ record Candidate(String id, String name, List<Endpoint> doors, int inbounds) {
                 .anyMatch(role -> role.equals("master") || role.equals("witness"));
     }
 
-    private static List<Link> links(JsonNode links) {
+    private static List<NodeLink> links(JsonNode links) {
         return links.valueStream()
                 .map(
                         link ->
-                                new Link(
+                                new NodeLink(
                                         link.path("number").asInt(0),
                                         link.path("address").asString(""),
                                         link.path("priority").asInt(0)))
                 .toList();
     }
 
-    private static List<Endpoint> doors(List<Link> links, int port) {
+    private static List<HostPort> doors(List<NodeLink> links, int port) {
         return links.stream()
                 .sorted(
-                        Comparator.comparingInt(Link::priority)
+                        Comparator.comparingInt(NodeLink::priority)
                                 .reversed()
-                                .thenComparingInt(Link::number))
-                .map(link -> new Endpoint(link.address(), port))
+                                .thenComparingInt(NodeLink::number))
+                .map(link -> new HostPort(link.address(), port))
                 .distinct()
                 .toList();
     }

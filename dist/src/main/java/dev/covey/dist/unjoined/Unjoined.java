@@ -3,8 +3,8 @@ package dev.covey.dist.unjoined;
 import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.Ids;
@@ -88,7 +88,7 @@ public final class Unjoined {
     private PageDoor.Machine machine() {
         Stream<String> addresses =
                 Stream.concat(
-                        plan.links().stream().map(Link::address), Stream.of(plan.publicAddress()));
+                        plan.links().stream().map(NodeLink::address), Stream.of(plan.publicAddress()));
         Set<String> names =
                 Set.copyOf(
                         Stream.of("localhost", plan.name(), plan.publicAddress())
@@ -98,7 +98,7 @@ public final class Unjoined {
     }
 
     private String welcome(MachineCode code, PagePort port, CodeFile file) {
-        Endpoint here = new Endpoint(plan.publicAddress(), plan.ports().https());
+        HostPort here = new HostPort(plan.publicAddress(), plan.ports().https());
         String kept = file.file().map(" The code is also in %s."::formatted).orElse("");
         return """
         This machine belongs to no cluster. To join one, open

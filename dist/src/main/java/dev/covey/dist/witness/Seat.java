@@ -3,10 +3,10 @@ package dev.covey.dist.witness;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.JoinString;
@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  * The data directory and ports for an additional witness on this machine.
  *
  * @param directory of its own
- * @param portBase the ports that it listens on, as in {@link Ports#at}
+ * @param portBase the ports that it listens on, as in {@link NodePorts#at}
  */
 public record Seat(DataDirectory directory, int portBase) {
 
-    private static final Set<Role> WITNESS = Set.of(Role.WITNESS);
+    private static final Set<NodeRole> WITNESS = Set.of(NodeRole.WITNESS);
 
     /** The distance between the port bases of two witnesses. */
     private static final int STEP = 10;
@@ -54,16 +54,16 @@ public record Seat(DataDirectory directory, int portBase) {
     }
 
     private static int base(DataDirectory first, NodeFile node) {
-        Set<Ports> taken =
+        Set<NodePorts> taken =
                 Stream.concat(Stream.of(first), first.others().stream())
                         .flatMap(each -> each.node().stream())
                         .map(NodeFile::ports)
                         .collect(java.util.stream.Collectors.toSet());
-        int own = node.ports().https() - Ports.at(1).https() + 1;
+        int own = node.ports().https() - NodePorts.at(1).https() + 1;
         return IntStream.rangeClosed(1, MOST)
                 .map(i -> own + i * STEP)
-                .filter(base -> !taken.contains(Ports.at(base)))
-                .filter(base -> isFree(node.listen(), Ports.at(base)))
+                .filter(base -> !taken.contains(NodePorts.at(base)))
+                .filter(base -> isFree(node.listen(), NodePorts.at(base)))
                 .findFirst()
                 .orElseThrow(
                         () ->
@@ -75,7 +75,7 @@ public record Seat(DataDirectory directory, int portBase) {
                                                         + " --port-base.")));
     }
 
-    private static boolean isFree(String listen, Ports ports) {
+    private static boolean isFree(String listen, NodePorts ports) {
         return Stream.of(ports.https(), ports.agents(), ports.raft())
                 .allMatch(port -> Preflight.free(listen, port));
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -38,14 +38,14 @@ class NodeOptionsTest {
         return options.node;
     }
 
-    private static List<Link> links(String... arguments) {
+    private static List<NodeLink> links(String... arguments) {
         return options(arguments).plan().links();
     }
 
     @Test
     void linksAreNumberedFromZeroToSevenAndHaveAPriority() {
         assertThat(links("--link7", "10.0.0.7", "--link0=10.0.0.1,priority=20"))
-                .containsExactly(new Link(0, "10.0.0.1", 20), new Link(7, "10.0.0.7", 0));
+                .containsExactly(new NodeLink(0, "10.0.0.1", 20), new NodeLink(7, "10.0.0.7", 0));
         assertThatThrownBy(() -> links("--link8", "10.0.0.8"))
                 .isInstanceOf(CommandLine.UnmatchedArgumentException.class);
         assertThatThrownBy(() -> links("--link1", "10.0.0.1,prio=1"))
@@ -60,7 +60,7 @@ class NodeOptionsTest {
 
     @Test
     void aNodeThatIsThereTakesWhatCanBeChanged() {
-        DataDirectory directory = holding(Set.of(Role.MASTER, Role.WORKER));
+        DataDirectory directory = holding(Set.of(NodeRole.MASTER, NodeRole.WORKER));
         assertThat(options("--port-base", "8440", "--listen", "0.0.0.0").change(directory))
                 .isFalse();
         assertThat(options("--zone", "b", "--node-name", "beta").change(directory))
@@ -72,14 +72,14 @@ class NodeOptionsTest {
         NodeFile node = directory.node().orElseThrow();
         assertThat(node)
                 .isEqualTo(
-                        node(Set.of(Role.MASTER, Role.WORKER))
+                        node(Set.of(NodeRole.MASTER, NodeRole.WORKER))
                                 .with("beta", "b", "vpn.test")
                                 .with("127.0.0.1", NONE, NONE));
     }
 
     @Test
     void aNodeThatIsThereRefusesTheRestWithTheRemedy() {
-        DataDirectory directory = holding(Set.of(Role.MASTER));
+        DataDirectory directory = holding(Set.of(NodeRole.MASTER));
         refused(directory, "--port-base 8440, with which", "--port-base", "9000");
         refused(directory, "'covey node readdress'", "--link1", "10.0.0.9");
         refused(directory, "'covey node readdress'", "--link0", "10.0.0.1,priority=7");
@@ -87,7 +87,7 @@ class NodeOptionsTest {
         refused(directory, "--tls-cert and --tls-key together", "--tls-cert", "c.pem");
         refused(directory, "publicAddress", "--public-address", "no host");
 
-        DataDirectory worker = holding(Set.of(Role.WORKER));
+        DataDirectory worker = holding(Set.of(NodeRole.WORKER));
         refused(worker, "'covey node update NODE --zone b'", "--zone", "b");
         refused(worker, "'covey node rename NODE beta'", "--node-name", "beta");
         refused(worker, "NODE --public-address vpn.test'", "--public-address", "vpn.test");
@@ -101,14 +101,14 @@ class NodeOptionsTest {
         assertThat(directory.node()).contains(before);
     }
 
-    private DataDirectory holding(Set<Role> roles) {
+    private DataDirectory holding(Set<NodeRole> roles) {
         DataDirectory directory = new DataDirectory(temp.resolve(roles.toString()));
         directory.prepare();
         directory.write(node(roles));
         return directory;
     }
 
-    private static NodeFile node(Set<Role> roles) {
+    private static NodeFile node(Set<NodeRole> roles) {
         return new NodeFile(
                 "c-1",
                 "home",
@@ -116,9 +116,9 @@ class NodeOptionsTest {
                 "alpha",
                 roles,
                 "a",
-                List.of(new Link(0, "10.0.0.1", 0)),
+                List.of(new NodeLink(0, "10.0.0.1", 0)),
                 "10.0.0.1",
-                Ports.at(8440),
+                NodePorts.at(8440),
                 "0.0.0.0",
                 NONE,
                 NONE,
@@ -128,7 +128,7 @@ class NodeOptionsTest {
     @Test
     void linksAndThePublicAddressFollowListen() {
         NodePlan plan = options("--listen", "127.0.0.1").plan();
-        assertThat(plan.links()).containsExactly(new Link(0, "127.0.0.1", 0));
+        assertThat(plan.links()).containsExactly(new NodeLink(0, "127.0.0.1", 0));
         assertThat(plan.publicAddress()).isEqualTo("127.0.0.1");
         assertThat(links("--listen", "::")).isEqualTo(links());
     }
@@ -136,8 +136,8 @@ class NodeOptionsTest {
     @Test
     void aMasterIsRefusedALinkOnWhichItDoesNotListen() {
         NodePlan plan = options("--listen", "127.0.0.1", "--link0", "127.0.0.2").plan();
-        assertThat(plan.faults(temp, Set.of(Role.MASTER), Instant.EPOCH))
+        assertThat(plan.faults(temp, Set.of(NodeRole.MASTER), Instant.EPOCH))
                 .anyMatch(fault -> fault.contains("it is 127.0.0.2 and --listen is 127.0.0.1"));
-        assertThat(plan.faults(temp, Set.of(Role.WORKER), Instant.EPOCH)).isEmpty();
+        assertThat(plan.faults(temp, Set.of(NodeRole.WORKER), Instant.EPOCH)).isEmpty();
     }
 }

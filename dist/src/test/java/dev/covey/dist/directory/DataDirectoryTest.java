@@ -3,10 +3,10 @@ package dev.covey.dist.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +27,11 @@ final class DataDirectoryTest {
                 "home",
                 "n-1",
                 "alpha",
-                Set.of(Role.MASTER, Role.WORKER),
+                Set.of(NodeRole.MASTER, NodeRole.WORKER),
                 "",
-                List.of(new Link(0, "10.0.0.1", 0)),
+                List.of(new NodeLink(0, "10.0.0.1", 0)),
                 "10.0.0.1",
-                Ports.at(8440),
+                NodePorts.at(8440),
                 "0.0.0.0",
                 Optional.empty(),
                 Optional.empty(),

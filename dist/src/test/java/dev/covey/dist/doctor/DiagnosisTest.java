@@ -7,10 +7,10 @@ import dev.covey.cli.command.StatusReport;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.master.connectivity.PortProbe;
 import dev.covey.master.connectivity.PortProbe.Result;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class DiagnosisTest {
                         port ->
                                 new PortProbe(
                                         to,
-                                        new Endpoint(to, port),
+                                        new HostPort(to, port),
                                         closed.entrySet().stream()
                                                 .filter(
                                                         rule ->
@@ -88,11 +88,11 @@ final class DiagnosisTest {
                         "lab",
                         "a",
                         "a",
-                        Set.of(Role.MASTER),
+                        Set.of(NodeRole.MASTER),
                         "",
-                        List.of(new Link(0, "a", 5), new Link(1, "10.1.0.1", 0)),
+                        List.of(new NodeLink(0, "a", 5), new NodeLink(1, "10.1.0.1", 0)),
                         "a",
-                        Ports.at(8440),
+                        NodePorts.at(8440),
                         "0.0.0.0",
                         Optional.empty(),
                         Optional.empty(),

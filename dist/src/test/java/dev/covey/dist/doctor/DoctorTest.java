@@ -6,9 +6,9 @@ import dev.covey.dist.birth.Founding;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.doctor.Finding.Verdict;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
@@ -46,15 +46,15 @@ final class DoctorTest {
                 new NodePlan(
                         "n1",
                         "",
-                        List.of(new Link(0, "127.0.0.1", 0)),
+                        List.of(new NodeLink(0, "127.0.0.1", 0)),
                         "127.0.0.1",
-                        Ports.at(base),
+                        NodePorts.at(base),
                         "127.0.0.1",
                         Optional.empty(),
                         Optional.empty());
         Clock clock = Clock.system();
         new Founding(clock, Ids.secure())
-                .found(directory, "c1", plan, Set.of(Role.MASTER), "a long first password");
+                .found(directory, "c1", plan, Set.of(NodeRole.MASTER), "a long first password");
         return directory;
     }
 

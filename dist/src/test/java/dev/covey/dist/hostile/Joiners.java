@@ -1,10 +1,11 @@
 package dev.covey.dist.hostile;
 
+import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.Authority;
 import dev.covey.pki.ca.CertificateOrder;
@@ -147,7 +148,7 @@ final class Joiners {
         CountDownLatch closed = new CountDownLatch(1);
         try (Tasks tasks = new Tasks("mallory");
                 GrpcDialer dialer = new GrpcDialer(member::tls, tasks)) {
-            Endpoint port = new Endpoint("127.0.0.1", node.port(4));
+            HostPort port = new HostPort("127.0.0.1", node.port(4));
             Line line = dialer.dial(self(), port, new Listening(closed));
             for (int i = 0; i < times; i++) {
                 line.send(message);
@@ -168,7 +169,7 @@ final class Joiners {
     }
 
     private String self() {
-        return dev.covey.model.json.Json.readTree(read("node.json")).path("nodeId").asString();
+        return Json.readTree(read("node.json")).path("nodeId").asString();
     }
 
     private byte[] read(String file) {

@@ -7,9 +7,9 @@ import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.lab.FreePorts;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class LostAnswerTest {
             try (Cutter cutter = new Cutter(node.port(3), 3, () -> lettingIn(api))) {
                 JoinString through =
                         new JoinString(
-                                List.of(new Endpoint("127.0.0.1", cutter.port())),
+                                List.of(new HostPort("127.0.0.1", cutter.port())),
                                 string.authorityDigest(),
                                 string.secretId(),
                                 string.secret(),
@@ -73,9 +73,9 @@ final class LostAnswerTest {
         return new NodePlan(
                 "late",
                 "",
-                List.of(new Link(0, "127.0.0.1", 0)),
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
                 "127.0.0.1",
-                Ports.at(OTHER_PORTS),
+                NodePorts.at(OTHER_PORTS),
                 "127.0.0.1",
                 Optional.empty(),
                 Optional.empty());

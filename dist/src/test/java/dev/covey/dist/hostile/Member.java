@@ -4,8 +4,8 @@ import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.FreePorts;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.pki.identity.Credentials;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.join.JoinString;
@@ -42,9 +42,9 @@ record Member(Credentials shown, Authorities authorities) {
                                 new NodePlan(
                                         "mallory",
                                         "",
-                                        List.of(new Link(0, "127.0.0.1", 0)),
+                                        List.of(new NodeLink(0, "127.0.0.1", 0)),
                                         "127.0.0.1",
-                                        Ports.at(OTHER_PORTS),
+                                        NodePorts.at(OTHER_PORTS),
                                         "127.0.0.1",
                                         Optional.empty(),
                                         Optional.empty()));

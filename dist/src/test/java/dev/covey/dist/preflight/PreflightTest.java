@@ -2,8 +2,8 @@ package dev.covey.dist.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,15 +20,15 @@ final class PreflightTest {
     @Test
     void aTakenPortIsNamedWithTheRemedy() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Ports ports = new Ports(taken.getLocalPort(), 1, 1, 1);
-            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(Role.MASTER)))
+            NodePorts ports = new NodePorts(taken.getLocalPort(), 1, 1, 1);
+            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(NodeRole.MASTER)))
                     .anySatisfy(
                             fault ->
                                     assertThat(fault)
                                             .contains("port " + taken.getLocalPort())
                                             .contains("in use")
                                             .contains("--port-base"));
-            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(Role.WORKER))).isEmpty();
+            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(NodeRole.WORKER))).isEmpty();
         }
     }
 
@@ -36,9 +36,9 @@ final class PreflightTest {
     void aWitnessNeedsNoPortButThatOfTheMembers() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            Ports ports = new Ports(port, port, port, port);
-            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(Role.MASTER))).hasSize(3);
-            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(Role.WITNESS))).hasSize(1);
+            NodePorts ports = new NodePorts(port, port, port, port);
+            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(NodeRole.MASTER))).hasSize(3);
+            assertThat(Preflight.ports("127.0.0.1", ports, Set.of(NodeRole.WITNESS))).hasSize(1);
         }
     }
 

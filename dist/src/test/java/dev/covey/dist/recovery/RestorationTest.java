@@ -7,9 +7,9 @@ import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.master.backup.archive.Archive;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -39,9 +39,9 @@ class RestorationTest {
             new NodePlan(
                     "new-machine",
                     "",
-                    List.of(new Link(0, "10.0.0.9", 0)),
+                    List.of(new NodeLink(0, "10.0.0.9", 0)),
                     "203.0.113.9",
-                    Ports.at(9440),
+                    NodePorts.at(9440),
                     "0.0.0.0",
                     Optional.empty(),
                     Optional.empty());
@@ -81,7 +81,7 @@ class RestorationTest {
                                 .spec()
                                 .keyPin());
         assertThat(spec.address()).isEqualTo("10.0.0.9");
-        assertThat(spec.ports()).isEqualTo(Ports.at(9440));
+        assertThat(spec.ports()).isEqualTo(NodePorts.at(9440));
         MasterKeys keys =
                 new MasterKeyFiles(directory.pki())
                         .load(identity.key(), identity.authorities())

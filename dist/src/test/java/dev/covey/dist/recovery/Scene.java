@@ -6,9 +6,9 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.JoinStringSpec;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.runtime.resource.Seed;
 import dev.covey.runtime.store.memory.MemoryStore;
@@ -30,10 +30,10 @@ final class Scene {
         MemoryStore store = MemoryStore.single("m3");
         Seed seed = new Seed(store);
         seed.cluster(CLUSTER)
-                .node("m1", Role.MASTER, Role.WORKER)
-                .node("m2", Role.MASTER)
-                .node("m3", Role.MASTER)
-                .node("w1", Role.WORKER)
+                .node("m1", NodeRole.MASTER, NodeRole.WORKER)
+                .node("m2", NodeRole.MASTER)
+                .node("m3", NodeRole.MASTER)
+                .node("w1", NodeRole.WORKER)
                 .route("r1")
                 .inbound("i-m1", "m1", "r1")
                 .inbound("i-w1", "w1", "r1")
@@ -42,7 +42,7 @@ final class Scene {
         for (int i = 0; i < 65; i++) {
             seed.create(
                     "join-" + i,
-                    JoinStringSpec.atOnce(Set.of(Role.WORKER), "0".repeat(64), NOW, 1, ""));
+                    JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
         }
         return store.view().keys();
     }
@@ -53,11 +53,11 @@ final class Scene {
                 "lab",
                 "m3",
                 "m3",
-                Set.of(Role.MASTER),
+                Set.of(NodeRole.MASTER),
                 "",
-                List.of(new Link(0, "m3.example", 0)),
+                List.of(new NodeLink(0, "m3.example", 0)),
                 "m3.example",
-                Ports.at(8440),
+                NodePorts.at(8440),
                 "0.0.0.0",
                 Optional.empty(),
                 Optional.empty(),

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.FreePorts;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.Ids;
@@ -53,12 +53,12 @@ class UnjoinedTest {
 
     @BeforeEach
     void open() throws Exception {
-        Ports ports = Ports.at(PORT_BASE);
+        NodePorts ports = NodePorts.at(PORT_BASE);
         NodePlan plan =
                 new NodePlan(
                         "bare",
                         "",
-                        List.of(new Link(0, "127.0.0.1", 0)),
+                        List.of(new NodeLink(0, "127.0.0.1", 0)),
                         "127.0.0.1",
                         ports,
                         "127.0.0.1",
@@ -97,9 +97,9 @@ class UnjoinedTest {
         assertThat(temp.resolve("run")).doesNotExist();
     }
 
-    private static String string(Role role, int port) {
+    private static String string(NodeRole role, int port) {
         return new JoinString(
-                        List.of(new Endpoint("127.0.0.1", port)),
+                        List.of(new HostPort("127.0.0.1", port)),
                         "ab".repeat(32),
                         Ids.secure().id(),
                         JoinSecret.make(Ids.secure()::secret),
@@ -137,7 +137,7 @@ class UnjoinedTest {
 
     @Test
     void withoutTheCodeNothingIsDone() {
-        String good = string(Role.WORKER, 1);
+        String good = string(NodeRole.WORKER, 1);
         assertThat(visitor.post(asked("", good))).startsWith("403 ").contains("wrong_code");
         assertThat(visitor.post("{}")).startsWith("403 ");
         assertThat(visitor.post("{\"code\":[1]}")).startsWith("403 ");
@@ -152,7 +152,7 @@ class UnjoinedTest {
 
     @Test
     void otherSitesAndNamesAreRefusedEvenWithTheCode() {
-        String body = asked(code, string(Role.WORKER, 1));
+        String body = asked(code, string(NodeRole.WORKER, 1));
         for (String header :
                 List.of(
                         "Host: evil.example:8443",
@@ -184,13 +184,13 @@ class UnjoinedTest {
     @Test
     void oneAttemptAtATimeSaysAllThatIsInTheWay() throws Exception {
         try (ServerSocket mute = new ServerSocket(0)) {
-            String worker = asked(code, string(Role.WORKER, mute.getLocalPort()));
+            String worker = asked(code, string(NodeRole.WORKER, mute.getLocalPort()));
             assertThat(visitor.post(worker)).startsWith("202 ").contains("running");
             assertThat(visitor.post(worker)).startsWith("409 ").contains("join_running");
         }
         Awaitility.await().atMost(SOON).until(() -> state().contains("\"failed\""));
-        try (ServerSocket _ = new ServerSocket(Ports.at(PORT_BASE).raft())) {
-            String _ = visitor.post(asked(code, string(Role.MASTER, 1)));
+        try (ServerSocket _ = new ServerSocket(NodePorts.at(PORT_BASE).raft())) {
+            String _ = visitor.post(asked(code, string(NodeRole.MASTER, 1)));
             Awaitility.await()
                     .atMost(SOON)
                     .until(() -> state().startsWith("200 ") && state().contains("(masters)"));

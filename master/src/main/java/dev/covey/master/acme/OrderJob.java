@@ -12,7 +12,7 @@ import dev.covey.master.rows.PublicCertificate;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
@@ -101,7 +101,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
 
     /** Returns the account key already used with this ACME server, or a new one. */
     private P256Key account(OrderRecord wanted, AcmeSettings settings) {
-        Optional<Sealed> known =
+        Optional<SealedSecret> known =
                 wanted.held()
                         .filter(held -> held.directory().equals(settings.directory()))
                         .map(PublicCertificate::account);
@@ -109,7 +109,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
                 .orElseGet(P256Key::make);
     }
 
-    private Sealed sealed(P256Key key) {
+    private SealedSecret sealed(P256Key key) {
         return seals.seal(PublicCertificate.ROW, key.pem());
     }
 

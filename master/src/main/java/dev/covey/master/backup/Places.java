@@ -27,7 +27,7 @@ public record Places(InstantSource clock) {
      * @param access credentials, required for a bucket
      */
     public Place at(String to, Optional<Access> access) {
-        BackupSchedule.place("to", to);
+        BackupSchedule.checkDestination("to", to);
         if (!to.startsWith(BackupSchedule.BUCKET)) {
             return new Folder(Path.of(to));
         }

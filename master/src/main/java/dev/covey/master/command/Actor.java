@@ -1,7 +1,7 @@
 package dev.covey.master.command;
 
-import dev.covey.model.Check;
-import dev.covey.model.Permission;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.AccessRole;
 
 /**
  * The identity and role under which a command runs and is audited.
@@ -9,9 +9,9 @@ import dev.covey.model.Permission;
  * @param name such as {@code admin:anna}, {@code token:ci} or {@code root@NODE}; at most 128
  *     characters
  */
-public record Actor(String name, Permission permission) {
+public record Actor(String name, AccessRole permission) {
 
     public Actor {
-        Check.text("actor", name, 1, 128);
+        FieldChecks.text("actor", name, 1, 128);
     }
 }

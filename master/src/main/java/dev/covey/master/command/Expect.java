@@ -19,7 +19,7 @@ public final class Expect {
     public static void revision(Resource<?, ?> resource, OptionalLong expected) {
         if (expected.isPresent() && expected.getAsLong() != resource.revision()) {
             throw new ProblemException(
-                    new Problem.Moved(resource.key(), expected.getAsLong(), resource.revision()));
+                    new Problem.RevisionMismatch(resource.key(), expected.getAsLong(), resource.revision()));
         }
     }
 

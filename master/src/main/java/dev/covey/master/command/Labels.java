@@ -1,6 +1,6 @@
 package dev.covey.master.command;
 
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record Labels(Map<String, Optional<String>> changes) {
     }
 
     /** The meta with the changed labels. */
-    public Meta of(Meta meta) {
+    public ResourceMeta of(ResourceMeta meta) {
         Map<String, String> labels = new HashMap<>(meta.labels());
         changes.forEach(
                 (key, value) ->

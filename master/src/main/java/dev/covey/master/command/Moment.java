@@ -1,6 +1,6 @@
 package dev.covey.master.command;
 
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -20,7 +20,7 @@ public record Moment(Resources resources, Instant now, Ids ids, Actor actor) {
     }
 
     /** Returns the metadata for a new resource. */
-    public Meta fresh(String name) {
-        return Meta.first(ids.id(), name, now);
+    public ResourceMeta fresh(String name) {
+        return ResourceMeta.first(ids.id(), name, now);
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.command;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 
 /** Encrypts (seals) and decrypts the secrets that masters keep in the store. Thread-safe. */
 public interface Seals {
@@ -10,12 +10,12 @@ public interface Seals {
      *
      * @param row the key of that row
      */
-    Sealed seal(String row, String secret);
+    SealedSecret seal(String row, String secret);
 
     /**
      * Opens a secret.
      *
      * @throws dev.covey.model.ProblemException if it cannot be opened
      */
-    String open(String row, Sealed sealed);
+    String open(String row, SealedSecret sealed);
 }

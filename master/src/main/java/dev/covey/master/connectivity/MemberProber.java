@@ -1,8 +1,8 @@
 package dev.covey.master.connectivity;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
@@ -35,7 +35,7 @@ public final class MemberProber {
     /** Returns a round over every port that the master {@code self} needs of the others. */
     public synchronized ProbeRound start(String self, Resources resources, Duration timeout) {
         if (round == null || (round.isDone() && clock.since(startedAt).compareTo(REUSE) > 0)) {
-            Map<String, List<Endpoint>> targets = new LinkedHashMap<>();
+            Map<String, List<HostPort>> targets = new LinkedHashMap<>();
             resources.list(Type.NODE).stream()
                     .filter(node -> node.spec().mayVote() && !node.id().equals(self))
                     .forEach(node -> targets.put(node.id(), endpoints(node.spec())));
@@ -45,14 +45,14 @@ public final class MemberProber {
         return round;
     }
 
-    private static List<Endpoint> endpoints(NodeSpec node) {
-        Ports ports = node.ports();
+    private static List<HostPort> endpoints(NodeSpec node) {
+        NodePorts ports = node.ports();
         List<Integer> needed =
                 node.master()
                         ? List.of(ports.https(), ports.agents(), ports.raft())
                         : List.of(ports.raft());
         return node.links().stream()
-                .flatMap(link -> needed.stream().map(port -> new Endpoint(link.address(), port)))
+                .flatMap(link -> needed.stream().map(port -> new HostPort(link.address(), port)))
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.connectivity;
 
-import dev.covey.model.Endpoint;
-import dev.covey.model.json.Words;
+import dev.covey.model.HostPort;
+import dev.covey.model.json.EnumNames;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param node the id of the node that was dialled
  */
-public record PortProbe(String node, Endpoint address, Result result) {
+public record PortProbe(String node, HostPort address, Result result) {
 
     /** How the attempt ended. */
     public enum Result {
@@ -28,7 +28,7 @@ public record PortProbe(String node, Endpoint address, Result result) {
     }
 
     /** Connects and closes at once; sends no data. Blocks for the time-out and a name lookup. */
-    static PortProbe run(String node, Endpoint address, Duration timeout) {
+    static PortProbe run(String node, HostPort address, Duration timeout) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(address.host(), address.port()),
@@ -44,12 +44,12 @@ public record PortProbe(String node, Endpoint address, Result result) {
     public static PortProbe fromJson(JsonNode json) {
         Result result =
                 Stream.of(Result.values())
-                        .filter(each -> Words.of(each).equals(json.path("result").asString("")))
+                        .filter(each -> EnumNames.of(each).equals(json.path("result").asString("")))
                         .findFirst()
                         .orElse(Result.SILENT);
         return new PortProbe(
                 json.path("node").asString(""),
-                new Endpoint(json.path("host").asString(""), json.path("port").asInt(0)),
+                new HostPort(json.path("host").asString(""), json.path("port").asInt(0)),
                 result);
     }
 }

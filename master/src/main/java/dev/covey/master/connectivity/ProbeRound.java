@@ -1,6 +1,6 @@
 package dev.covey.master.connectivity;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -22,9 +22,9 @@ public final class ProbeRound {
 
     /** Starts a probe for each address; the keys of {@code targets} are node ids. */
     public ProbeRound(
-            Map<String, List<Endpoint>> targets, Duration timeout, Executor executor, Clock clock) {
+            Map<String, List<HostPort>> targets, Duration timeout, Executor executor, Clock clock) {
         for (var target : targets.entrySet()) {
-            for (Endpoint address : target.getValue()) {
+            for (HostPort address : target.getValue()) {
                 var task = new FutureTask<>(() -> PortProbe.run(target.getKey(), address, timeout));
                 probes.put(new PortProbe(target.getKey(), address, PortProbe.Result.SILENT), task);
                 executor.execute(task);

@@ -15,7 +15,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.store.Change;
@@ -51,7 +51,7 @@ final class Conversation {
     private static final int MOST_ITEMS_A_REPORT = 1_000;
     private static final Duration SILENCE = Duration.ofSeconds(5);
     private static final Duration BETWEEN_FULL_SETS = Duration.ofSeconds(1);
-    private static final Set<Role> WORKER_ONLY = Set.of(Role.WORKER);
+    private static final Set<NodeRole> WORKER_ONLY = Set.of(NodeRole.WORKER);
 
     private final Room room;
     private final Renewals renewals;

@@ -1,7 +1,7 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -41,10 +41,10 @@ public final class MasterList {
         List<String> hosts =
                 node.spec().links().stream()
                         .sorted(
-                                Comparator.comparingInt(Link::priority)
+                                Comparator.comparingInt(NodeLink::priority)
                                         .reversed()
-                                        .thenComparingInt(Link::number))
-                        .map(Link::address)
+                                        .thenComparingInt(NodeLink::number))
+                        .map(NodeLink::address)
                         .distinct()
                         .toList();
         return Master.newBuilder()
@@ -60,7 +60,7 @@ public final class MasterList {
     }
 
     private static String at(String host, int port) {
-        return new Endpoint(host, port).toString();
+        return new HostPort(host, port).toString();
     }
 
     /** The list with its signature. */

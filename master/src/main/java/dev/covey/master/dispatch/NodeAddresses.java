@@ -3,7 +3,7 @@ package dev.covey.master.dispatch;
 import dev.covey.master.rows.ObservedAddresses;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -53,7 +53,7 @@ final class NodeAddresses {
             open.add(node.spec().ports().https());
             List<String> hosts = new ArrayList<>(ObservedAddresses.of(resources.view(), node.id()));
             hosts.add(node.spec().publicAddress());
-            node.spec().links().stream().map(Link::address).forEach(hosts::add);
+            node.spec().links().stream().map(NodeLink::address).forEach(hosts::add);
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
             hosts.forEach(host -> ports(byHost, host).addAll(open));
         }

@@ -7,7 +7,7 @@ import dev.covey.master.rows.ObservedBalancer.Health;
 import dev.covey.master.rows.ObservedInbound;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.runtime.store.Change;
 import dev.covey.wire.v1.ItemStatus;
@@ -54,7 +54,7 @@ final class Observations {
                 why,
                 said.getMembersList().stream()
                         .limit(MOST_MEMBERS)
-                        .filter(m -> m.getInstance().length() <= Check.LONGEST_ID)
+                        .filter(m -> m.getInstance().length() <= FieldChecks.MAX_ID)
                         .collect(
                                 toMap(
                                         MemberStatus::getInstance,

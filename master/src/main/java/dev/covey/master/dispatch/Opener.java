@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 
 /** Decrypts sealed secrets from the store. Safe for use by many threads. */
 @FunctionalInterface
@@ -11,5 +11,5 @@ public interface Opener {
      * @param row the key of the row that holds the secret
      * @throws dev.covey.model.ProblemException if it cannot be unsealed
      */
-    String open(String row, Sealed secret);
+    String open(String row, SealedSecret secret);
 }

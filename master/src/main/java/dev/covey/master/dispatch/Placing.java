@@ -4,7 +4,7 @@ import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.DomainSpec;
-import dev.covey.model.ElasticSpec.Entrance.Protocol;
+import dev.covey.model.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -17,9 +17,9 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SegmentSpec;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
@@ -85,7 +85,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                 InboundItem.newBuilder()
                         .setId(inbound.id())
                         .setGeneration(inbound.meta().generation())
-                        .setProtocol(Words.of(spec.protocol()))
+                        .setProtocol(EnumNames.of(spec.protocol()))
                         .setPort(spec.port())
                         .setMasqueradeHost(spec.site().host())
                         .setMasqueradePort(spec.site().port())
@@ -120,7 +120,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                         .setAccount(spec.account());
         if (!spec.domains().isEmpty()) {
             item.setTlsPort(spec.entrance().tlsPort()).setOnlyTls(spec.entrance().onlyTls());
-            spec.domains().forEach(shown -> certificate(item, shown.domain(), resources));
+            spec.domains().forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
         }
         spec.members()
                 .forEach(
@@ -212,7 +212,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                         .setRunning(spec.running() && !isMoving(instance))
                         .setImage(image.digest())
                         .setImageLength(image.bytes())
-                        .setLayout(Words.of(image.layout()))
+                        .setLayout(EnumNames.of(image.layout()))
                         .setCpuMillis(flavor.cpuMillis())
                         .setMemoryBytes(flavor.memoryBytes())
                         .setDiskBytes(flavor.diskBytes())
@@ -250,7 +250,7 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
     }
 
     private void give(
-            InstanceItem.Builder item, Setting setting, String sealedFor, Resources resources) {
+            InstanceItem.Builder item, LaunchSettings setting, String sealedFor, Resources resources) {
         if (!setting.network().isEmpty()) {
             item.setNetwork(
                     SeatItem.newBuilder()

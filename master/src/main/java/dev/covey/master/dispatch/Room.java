@@ -3,12 +3,12 @@ package dev.covey.master.dispatch;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Rows;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Ordered;
 import dev.covey.runtime.resource.Resources;
@@ -82,7 +82,7 @@ record Room(
         Instant time = ports.time().now();
         String id = Ordered.id(time, ids);
         String row = new Key(Kind.EVENT, id).specRow();
-        byte[] content = Rows.spec(Meta.first(id, id, time), event, Optional.empty());
+        byte[] content = RowCodec.spec(ResourceMeta.first(id, id, time), event, Optional.empty());
         reports.write(new Change.Put(row, content));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.dns;
 
 import dev.covey.master.network.ElasticNames;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -85,7 +85,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
     private static Optional<String> address(NodeSpec node) {
         return Stream.concat(
                         Stream.of(node.publicAddress(), node.address()),
-                        node.links().stream().map(Link::address))
+                        node.links().stream().map(NodeLink::address))
                 .filter(host -> LITERAL.matcher(host).matches())
                 .findFirst();
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.dns;
 
 import dev.covey.model.DnsZone;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -82,7 +82,7 @@ public final class ZoneServer implements AutoCloseable {
         Resources resources = new Resources(store.view());
         Set<String> addresses =
                 resources.get(Type.NODE, self).stream()
-                        .flatMap(node -> node.spec().links().stream().map(Link::address))
+                        .flatMap(node -> node.spec().links().stream().map(NodeLink::address))
                         .collect(Collectors.toSet());
         return zone(resources).map(zone -> new Place(zone, addresses));
     }
@@ -111,8 +111,8 @@ public final class ZoneServer implements AutoCloseable {
         if (served.filter(place -> place.zone().port() == port).isPresent()) {
             return;
         }
-        List<Link> links = new Resources(store.view()).need(Type.NODE, self).spec().links();
-        for (Link link : links) {
+        List<NodeLink> links = new Resources(store.view()).need(Type.NODE, self).spec().links();
+        for (NodeLink link : links) {
             try {
                 InetAddress address = InetAddress.getByName(link.address());
                 ZoneDoor.tryOut(new InetSocketAddress(address, port));

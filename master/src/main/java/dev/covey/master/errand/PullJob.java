@@ -9,7 +9,7 @@ import dev.covey.master.provision.Vault;
 import dev.covey.master.scheduler.Need;
 import dev.covey.master.scheduler.Scheduler;
 import dev.covey.master.scheduler.Workers;
-import dev.covey.model.InstanceSpec.Wish;
+import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
@@ -64,7 +64,7 @@ public record PullJob(Parcels parcels, Vault passwords) implements Job {
     private static String worker(Resources now, String wished) {
         Scheduler scheduler = new Workers(now, _ -> false).scheduler();
         Need need =
-                new Need(0, 0, 0, Set.of(), false, false, new Wish(wished, "", "", ""), Set.of());
+                new Need(0, 0, 0, Set.of(), false, false, new Placement(wished, "", "", ""), Set.of());
         return scheduler
                 .place(need)
                 .orElseThrow(

@@ -2,7 +2,7 @@ package dev.covey.master.fleet;
 
 import dev.covey.master.command.Seals;
 import dev.covey.model.ClusterSpec;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
@@ -15,7 +15,7 @@ import java.util.List;
  * @param caDigest SHA-256 of its authority's certificate, hex
  * @param token in plain text
  */
-public record Contact(List<Endpoint> addresses, String caDigest, String token) {
+public record Contact(List<HostPort> addresses, String caDigest, String token) {
 
     public Contact {
         addresses = List.copyOf(addresses);

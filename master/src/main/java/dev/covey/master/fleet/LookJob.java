@@ -8,7 +8,7 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.util.List;
 import java.util.Objects;
 
@@ -51,7 +51,7 @@ public final class LookJob implements Job {
                 "'%s' is %s: %d masters, %d workers, %d users"
                         .formatted(
                                 sight.name(),
-                                Words.of(sight.status().state()),
+                                EnumNames.of(sight.status().state()),
                                 sight.counts().masters(),
                                 sight.counts().workers(),
                                 sight.counts().users()));

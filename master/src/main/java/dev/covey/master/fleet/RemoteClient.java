@@ -1,6 +1,6 @@
 package dev.covey.master.fleet;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.tls.PinnedTrust;
@@ -71,7 +71,7 @@ public final class RemoteClient {
         boolean sent = false;
         for (int round = 0; round == 0 || (sent && round < ROUNDS); round++) {
             why.clear();
-            for (Endpoint address : contact.addresses()) {
+            for (HostPort address : contact.addresses()) {
                 try {
                     return send(contact, address, question);
                 } catch (HttpConnectTimeoutException
@@ -111,7 +111,7 @@ public final class RemoteClient {
                         });
     }
 
-    private Answer send(Contact contact, Endpoint address, Question question) throws IOException {
+    private Answer send(Contact contact, HostPort address, Question question) throws IOException {
         CompletableFuture<HttpResponse<Answer.Content>> coming =
                 byAuthority
                         .computeIfAbsent(contact.caDigest(), this::client)
@@ -146,9 +146,9 @@ public final class RemoteClient {
     }
 
     /** Uses the IP address, because a host name would override the cluster's SNI name. */
-    private static URI uri(Endpoint to, String path) throws UnknownHostException {
+    private static URI uri(HostPort to, String path) throws UnknownHostException {
         String address = InetAddress.getByName(to.host()).getHostAddress();
-        return URI.create("https://" + new Endpoint(address, to.port()) + path);
+        return URI.create("https://" + new HostPort(address, to.port()) + path);
     }
 
     private static String reason(IOException e, Contact contact) {
@@ -167,7 +167,7 @@ public final class RemoteClient {
         return whole.length() <= LONGEST_REASON ? whole : whole.substring(0, LONGEST_REASON);
     }
 
-    private static ProblemException silent(Question question, Endpoint address) {
+    private static ProblemException silent(Question question, HostPort address) {
         return question.changes()
                 ? new ProblemException(new Problem.Unknown(question.requestId()))
                 : unavailable(address + ": the response timed out");

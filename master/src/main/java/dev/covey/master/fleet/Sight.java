@@ -4,7 +4,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +58,7 @@ public record Sight(String cluster, String name, ClusterStatus status, Counts co
 
     private static State state(String word) {
         return Arrays.stream(State.values())
-                .filter(state -> Words.of(state).equals(word))
+                .filter(state -> EnumNames.of(state).equals(word))
                 .findFirst()
                 .orElseThrow(
                         () ->

@@ -1,6 +1,6 @@
 package dev.covey.master.mail;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ public record Letter(String id, Instant at, String subject, String text, Optiona
      *
      * @param row the key of the row that holds it
      */
-    public record Code(String row, Sealed sealed) {}
+    public record Code(String row, SealedSecret sealed) {}
 
     public Letter {
         String line = subject.replaceAll("\\p{Cntrl}", " ").strip();

@@ -3,7 +3,7 @@ package dev.covey.master.network;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Subnet;
+import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
@@ -13,10 +13,10 @@ import java.util.Set;
 public final class Addresses {
 
     private final String network;
-    private final Subnet range;
+    private final PrivateSubnet range;
     private final Set<String> taken = new HashSet<>();
 
-    private Addresses(String network, Subnet range) {
+    private Addresses(String network, PrivateSubnet range) {
         this.network = network;
         this.range = range;
     }
@@ -31,7 +31,7 @@ public final class Addresses {
         Addresses addresses = new Addresses(found.name(), found.spec().subnet());
         resources.list(Type.INSTANCE).stream()
                 .map(Resource::spec)
-                .filter(i -> !i.isAbroad() && i.setting().network().equals(network))
+                .filter(i -> !i.runsInCloud() && i.setting().network().equals(network))
                 .forEach(i -> addresses.taken.add(i.setting().address()));
         return addresses;
     }
@@ -41,7 +41,7 @@ public final class Addresses {
      * avoid reusing an address that a worker may not have released yet.
      */
     public String next(String instance) {
-        int room = range.room();
+        int room = range.capacity();
         int start = Math.floorMod(instance.hashCode(), room);
         for (int tried = 0; tried < room; tried++) {
             String address = range.address((start + tried) % room);

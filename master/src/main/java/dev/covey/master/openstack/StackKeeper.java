@@ -10,15 +10,15 @@ import dev.covey.master.rows.ObservedStack;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.Entrance.Protocol;
+import dev.covey.model.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effector;
@@ -80,7 +80,7 @@ public final class StackKeeper {
                         servers(now, effect.cluster()),
                         bastion(wanted.get()));
         ObservedStack stack = stacks.settle(login, order, () -> confirm(scope));
-        if (wanted.get().scale().measure() == Scale.Measure.CONNECTIONS) {
+        if (wanted.get().scale().measure() == ScalingPolicy.Metric.CONNECTIONS) {
             count(login, stack, effect.cluster(), traffic);
         }
         if (scalesByCpu(wanted.get())) {
@@ -90,9 +90,9 @@ public final class StackKeeper {
     }
 
     private static boolean scalesByCpu(ElasticSpec cluster) {
-        Scale scale = cluster.scale();
-        return scale.measure() == Scale.Measure.CPU
-                && scale.least() < scale.most()
+        ScalingPolicy policy = cluster.scale();
+        return policy.measure() == ScalingPolicy.Metric.CPU
+                && policy.least() < policy.most()
                 && cluster.vpn().isEmpty();
     }
 
@@ -142,16 +142,16 @@ public final class StackKeeper {
     }
 
     private static Entrance entrance(ElasticSpec cluster, CloudSpec cloud) {
-        ElasticSpec.Entrance entrance = cluster.entrance();
+        ElasticSpec.ListenerSpec listenerSpec = cluster.entrance();
         return new Entrance(
                 cluster.member().setting().network(),
                 cloud.publicNetwork(),
                 cloud.dnsZone(),
                 cluster.dnsName(),
-                cluster.vpn().isPresent() ? 0 : entrance.port().orElseThrow(),
-                cluster.vpn().isPresent() ? Crew.PORT : entrance.inside().orElseThrow(),
-                entrance.protocol() == Protocol.HTTP,
-                entrance.healthPath());
+                cluster.vpn().isPresent() ? 0 : listenerSpec.port().orElseThrow(),
+                cluster.vpn().isPresent() ? Crew.PORT : listenerSpec.inside().orElseThrow(),
+                listenerSpec.protocol() == Protocol.HTTP,
+                listenerSpec.healthPath());
     }
 
     private static Optional<StackOrder.Bastion> bastion(ElasticSpec cluster) {
@@ -181,7 +181,7 @@ public final class StackKeeper {
     private Server server(Resource<InstanceSpec, InstanceStatus> instance, boolean leaving) {
         InstanceSpec spec = instance.spec();
         String row = new Key(Kind.CLUSTER, spec.owner().orElseThrow().cluster()).specRow();
-        Setting setting = spec.setting();
+        LaunchSettings setting = spec.setting();
         String userData = setting.userData().map(secret -> opener.open(row, secret)).orElse("");
         return new Server(
                 instance.id(),
@@ -190,7 +190,7 @@ public final class StackKeeper {
                 spec.flavor(),
                 setting.network(),
                 setting.keypair(),
-                setting.cpuReporting() == Setting.CpuReporting.CONSOLE
+                setting.cpuReporting() == LaunchSettings.CpuReporting.CONSOLE
                         ? CpuReporter.addTo(userData)
                         : userData,
                 leaving);

@@ -2,7 +2,7 @@ package dev.covey.master.provision;
 
 import dev.covey.master.control.operations.Job;
 import dev.covey.master.control.operations.JobContext;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -33,7 +33,7 @@ public final class ConnectJob implements Job {
      */
     public record Ports(
             Installer installer,
-            Supplier<List<Endpoint>> masters,
+            Supplier<List<HostPort>> masters,
             Invitation invitation,
             Consumer<Duration> pause) {}
 

@@ -1,6 +1,6 @@
 package dev.covey.master.provision;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.time.Duration;
@@ -23,7 +23,7 @@ record Joining(
         String host,
         String name,
         String zone,
-        List<Endpoint> masters,
+        List<HostPort> masters,
         Supplier<String> joinString,
         Predicate<String> ready,
         Runnable pause,
@@ -40,7 +40,7 @@ record Joining(
 
     @Override
     public void check(Root root) {
-        for (Endpoint master : masters) {
+        for (HostPort master : masters) {
             String command =
                     "timeout 5 bash -c "
                             + Root.quote("</dev/tcp/" + master.host() + "/" + master.port());

@@ -1,6 +1,6 @@
 package dev.covey.master.provision;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 
 /**
  * The address and user of an SSH server.
@@ -10,9 +10,9 @@ import dev.covey.model.Check;
 public record Server(String host, int port, String user) {
 
     public Server {
-        Check.host("server.host", host);
-        Check.port("server.port", port);
-        Check.that(user.matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", user);
+        FieldChecks.host("server.host", host);
+        FieldChecks.port("server.port", port);
+        FieldChecks.that(user.matches("[a-z_][a-zA-Z0-9._-]{0,31}"), "server.user", "a user name", user);
     }
 
     @Override

@@ -9,9 +9,9 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
-import dev.covey.model.json.Rows;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.json.RowCodec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ public record LostChange(
     public static List<LostChange> of(List<Commit> commits) {
         List<LostChange> changes = new ArrayList<>();
         for (Commit commit : commits) {
-            Optional<Resource<Spec, Status>> audit =
+            Optional<Resource<ResourceSpec, ResourceStatus>> audit =
                     commit.events().stream()
                             .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
                             .findFirst();
@@ -55,7 +55,7 @@ public record LostChange(
     }
 
     private static Optional<LostChange> change(
-            Event event, Optional<Resource<Spec, Status>> audit) {
+            Event event, Optional<Resource<ResourceSpec, ResourceStatus>> audit) {
         Optional<Kind> kind = kind(event.key()).filter(k -> !NOT_SHOWN.contains(k));
         if (kind.isEmpty()) {
             return Optional.empty();
@@ -94,13 +94,13 @@ public record LostChange(
     }
 
     /** Decodes a row; empty if it is of another kind or unreadable by this version. */
-    private static Optional<Resource<Spec, Status>> resource(KeyValue row, Kind kind) {
+    private static Optional<Resource<ResourceSpec, ResourceStatus>> resource(KeyValue row, Kind kind) {
         if (row.value().isEmpty() || !row.key().utf8().startsWith(Key.specPrefix(kind))) {
             return Optional.empty();
         }
         try {
             return Optional.of(
-                    Rows.read(kind, row.value().shared(), row.modRevision(), Optional.empty()));
+                    RowCodec.read(kind, row.value().shared(), row.modRevision(), Optional.empty()));
         } catch (ProblemException e) {
             return Optional.empty();
         }

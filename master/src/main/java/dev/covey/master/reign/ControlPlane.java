@@ -2,7 +2,7 @@ package dev.covey.master.reign;
 
 import dev.covey.master.dispatch.MasterList;
 import dev.covey.model.Epoch;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Decision;
 import dev.covey.runtime.resource.Resources;
@@ -78,7 +78,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
         return new Resources(store().view())
                 .list(Type.NODE).stream()
                         .filter(n -> !n.id().equals(seat.self()))
-                        .anyMatch(n -> !n.spec().roles().equals(Set.of(Role.WORKER)));
+                        .anyMatch(n -> !n.spec().roles().equals(Set.of(NodeRole.WORKER)));
     }
 
     private void endReign() {

@@ -5,7 +5,7 @@ import dev.covey.master.openstack.ServerCpuMonitor;
 import dev.covey.master.openstack.Traffic;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,10 +14,10 @@ import java.util.function.Function;
 record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serverCpu)
         implements Loads {
     @Override
-    public List<Point> of(String place, String instance, Scale.Measure measure) {
-        List<Point> inCloud = inCloud(place, instance, measure);
+    public List<Point> of(String place, String instance, ScalingPolicy.Metric metric) {
+        List<Point> inCloud = inCloud(place, instance, metric);
         return inCloud.isEmpty()
-                ? history(place, figures -> amount(figures, instance, measure))
+                ? history(place, figures -> amount(figures, instance, metric))
                 : inCloud;
     }
 
@@ -31,8 +31,8 @@ record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serv
                                 .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
     }
 
-    private List<Point> inCloud(String cluster, String instance, Scale.Measure measure) {
-        if (measure == Scale.Measure.CPU) {
+    private List<Point> inCloud(String cluster, String instance, ScalingPolicy.Metric metric) {
+        if (metric == ScalingPolicy.Metric.CPU) {
             return serverCpu.history(cluster, instance).stream()
                     .map(sample -> new Point(sample.at(), sample.usage()))
                     .toList();
@@ -52,8 +52,8 @@ record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serv
     }
 
     private static Optional<Double> amount(
-            NodeFigures figures, String instance, Scale.Measure measure) {
-        return switch (measure) {
+            NodeFigures figures, String instance, ScalingPolicy.Metric metric) {
+        return switch (metric) {
             case CPU ->
                     instance.isEmpty()
                             ? Optional.of(figures.cpu())

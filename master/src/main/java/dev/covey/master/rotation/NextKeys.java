@@ -8,7 +8,7 @@ import dev.covey.master.command.trust.AcceptKey;
 import dev.covey.master.command.trust.TakeKey;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.quorum.Quorum;
@@ -73,7 +73,7 @@ public final class NextKeys {
     private CompletionStage<?> run(Command command) {
         String id = ids.id();
         return commands.run(
-                new Actor("covey", Permission.ADMIN),
+                new Actor("covey", AccessRole.ADMIN),
                 new Asked(id, id.getBytes(StandardCharsets.UTF_8)),
                 command);
     }

@@ -1,6 +1,6 @@
 package dev.covey.master.rows;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.Authorities;
 import dev.covey.pki.x509.Fingerprint;
@@ -42,7 +42,7 @@ public record ClusterTrust(
      *     each master
      * @param vouchers cross-certificates from earlier CAs, newest first; base64 of DER
      */
-    public record Anchor(String certificate, Optional<Sealed> key, List<String> vouchers) {
+    public record Anchor(String certificate, Optional<SealedSecret> key, List<String> vouchers) {
 
         /** Copies the list. */
         public Anchor {
@@ -55,7 +55,7 @@ public record ClusterTrust(
         }
 
         /** Returns a successor that this CA has cross-signed. */
-        public Anchor next(X509Certificate its, Sealed itsKey, X509Certificate voucher) {
+        public Anchor next(X509Certificate its, SealedSecret itsKey, X509Certificate voucher) {
             return new Anchor(
                     text(its),
                     Optional.of(itsKey),

@@ -1,6 +1,6 @@
 package dev.covey.master.rows;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.View;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param key in PEM
  * @param thumbprint of its public half (RFC 7638)
  */
-public record DomainAccount(Sealed key, String thumbprint) {
+public record DomainAccount(SealedSecret key, String thumbprint) {
 
     /** The key of the row. */
     public static final String ROW = "a/domain-account";

@@ -1,7 +1,7 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.Renewal;
 import dev.covey.pki.x509.Pem;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param account key of the account at the service, in PEM
  */
 public record PublicCertificate(
-        String directory, List<String> names, String chain, Sealed key, Sealed account) {
+        String directory, List<String> names, String chain, SealedSecret key, SealedSecret account) {
 
     /** The key of the row. */
     public static final String ROW = "a/public-certificate";

@@ -1,6 +1,6 @@
 package dev.covey.master.scaling;
 
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ import java.util.Locale;
  * right within the last five minutes, the highest counts. That fewer instances must be able to
  * carry the load is Azure's rule for scale sets.
  */
-public record Autoscaler(Scale scale) {
+public record Autoscaler(ScalingPolicy scale) {
 
     /** The stabilization window: how much load history is considered. */
     public static final Duration WINDOW = Duration.ofMinutes(5);
@@ -57,7 +57,7 @@ public record Autoscaler(Scale scale) {
      * @param sinceShrunk time since the last scale-in
      */
     public Decision decide(int size, List<Load> history, Duration sinceShrunk) {
-        int within = scale.within(size);
+        int within = scale.clamp(size);
         if (within != size) {
             return new Decision(
                     within,
@@ -91,7 +91,7 @@ public record Autoscaler(Scale scale) {
     private Decision more(int size, double share, List<Load> lately) {
         double work = lately.stream().mapToDouble(Load::work).average().orElse(0);
         int most = size + Math.max(AT_LEAST_MORE, size);
-        int wanted = scale.within(Math.clamp(needed(work), size, most));
+        int wanted = scale.clamp(Math.clamp(needed(work), size, most));
         String busy =
                 "Its instances are %s busy, more than %s"
                         .formatted(percent(share), percent(scale.growAbove()));
@@ -112,7 +112,7 @@ public record Autoscaler(Scale scale) {
                                         && load.ago().compareTo(BETWEEN_REMOVALS) <= 0)) {
             return new Decision(size, "Requests are waiting in its instances.");
         }
-        int needed = scale.within(history.stream().mapToInt(this::neededThen).max().orElse(size));
+        int needed = scale.clamp(history.stream().mapToInt(this::neededThen).max().orElse(size));
         double work = history.getLast().work() + history.getLast().silent() * aim();
         boolean spare = size > FEW && work / (size - 1) < aim() * CLEARLY;
         if (needed >= size || !(share < scale.shrinkBelow() || spare)) {

@@ -1,6 +1,6 @@
 package dev.covey.master.scaling;
 
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param scale at all times of it
  */
-public record Simulation(Scale scale) {
+public record Simulation(ScalingPolicy scale) {
 
     private static final Duration STEP = Duration.ofSeconds(10);
 
@@ -78,7 +78,7 @@ public record Simulation(Scale scale) {
                 later.add(new Load(ago, load.work(), load.heard(), load.silent()));
             }
         }
-        double done = scale.measure() == Scale.Measure.CPU ? Math.min(work, ready) : work;
+        double done = scale.measure() == ScalingPolicy.Metric.CPU ? Math.min(work, ready) : work;
         later.add(new Load(Duration.ZERO, done, ready, 0));
         return later;
     }

@@ -23,7 +23,7 @@ public record Need(
         Set<Integer> ports,
         boolean leash,
         boolean network,
-        InstanceSpec.Wish wish,
+        InstanceSpec.Placement wish,
         Set<String> failedOn) {
 
     /** Copies the sets. */
@@ -46,7 +46,7 @@ public record Need(
                 Set.of(),
                 false,
                 false,
-                InstanceSpec.Wish.NONE,
+                InstanceSpec.Placement.NONE,
                 Set.of());
     }
 

@@ -12,7 +12,7 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -236,7 +236,7 @@ public final class SwapJob implements Job {
             throws InterruptedException {
         context.step();
         String id = context.operation() + " " + step;
-        Actor actor = new Actor(context.spec().actor(), Permission.ADMIN);
+        Actor actor = new Actor(context.spec().actor(), AccessRole.ADMIN);
         Asked asked = new Asked(id, id.getBytes(StandardCharsets.UTF_8));
         await(ports.commands().run(actor, asked, command));
     }

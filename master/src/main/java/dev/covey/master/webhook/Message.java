@@ -4,7 +4,7 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.time.Instant;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,7 +29,7 @@ public record Message(String id, Instant at, EventSpec event) {
         body.put("text", event.text());
         body.putObject("data")
                 .put("cluster", cluster)
-                .put("severity", Words.of(event.severity()))
+                .put("severity", EnumNames.of(event.severity()))
                 .put("subject", event.subject());
         return Json.bytes(body);
     }

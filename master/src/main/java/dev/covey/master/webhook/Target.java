@@ -1,6 +1,6 @@
 package dev.covey.master.webhook;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ public record Target(URI url, byte[] key) {
 
     private static URI url(String text) {
         Optional<URI> url = parsed(text).filter(Target::isSafe);
-        Check.that(
+        FieldChecks.that(
                 url.isPresent() && text.length() <= LONGEST_URL,
                 "url",
                 "an address such as https://example.org/hook; http only to this machine itself",
@@ -80,7 +80,7 @@ public record Target(URI url, byte[] key) {
                 // rejected by the length check below
             }
         }
-        Check.that(
+        FieldChecks.that(
                 key.length >= 24 && key.length <= 64,
                 "secret",
                 "whsec_ and 24-64 bytes in base64",

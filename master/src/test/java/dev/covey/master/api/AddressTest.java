@@ -3,7 +3,7 @@ package dev.covey.master.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.address.HostAddresses;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.VirtualIp;
 import dev.covey.pki.join.JoinString;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class AddressTest {
                         .path("joinString")
                         .asString();
         assertThat(JoinString.parse(line).masters())
-                .endsWith(new Endpoint("10.0.0.50", 8443), new Endpoint("lb.example.org", 443));
+                .endsWith(new HostPort("10.0.0.50", 8443), new HostPort("lb.example.org", 443));
 
         assertThat(root.delete(ADDRESS + "/virtual-ip").status()).isEqualTo(204);
         assertThat(root.delete(ADDRESS + "/virtual-ip").status()).as("again").isEqualTo(204);

@@ -3,7 +3,7 @@ package dev.covey.master.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.openstack.CloudStub;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -145,15 +145,15 @@ final class CloudClustersTest {
     void serversGetTheCpuReporterOnceTheClusterScalesByCpuAndKeepIt() {
         added();
         String shop = made();
-        assertThat(cpuReporting()).isEqualTo(Setting.CpuReporting.NONE);
+        assertThat(cpuReporting()).isEqualTo(LaunchSettings.CpuReporting.NONE);
         String tooLong = "{\"maxSize\": 4, \"userData\": \"%s\"}".formatted("#".repeat(45_000));
         assertThat(root.patch(shop, tooLong).text()).contains("32 KiB");
         assertThat(root.patch(shop, "{\"maxSize\": 4}").status()).isEqualTo(202);
         assertThat(root.patch(shop, "{\"maxSize\": 1}").status()).isEqualTo(200);
-        assertThat(cpuReporting()).isEqualTo(Setting.CpuReporting.CONSOLE);
+        assertThat(cpuReporting()).isEqualTo(LaunchSettings.CpuReporting.CONSOLE);
     }
 
-    private Setting.CpuReporting cpuReporting() {
+    private LaunchSettings.CpuReporting cpuReporting() {
         var shop = new Resources(rig.store.view()).find(Type.CLUSTER, "shop");
         return shop.spec().elastic().orElseThrow().member().setting().cpuReporting();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.resource.Seed;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ final class ConfirmingTest {
     @BeforeEach
     void worker() {
         new Seed(rig.store)
-                .node("w1", Role.WORKER)
+                .node("w1", NodeRole.WORKER)
                 .status(
                         Kind.NODE,
                         "w1",
@@ -119,7 +119,7 @@ final class ConfirmingTest {
     @Test
     void whoIsNoWorkerTakesNothingOver() {
         assertThat(root.post(SELF + "/nodes/nobody:makeMaster", "{}").status()).isEqualTo(404);
-        new Seed(rig.store).node("w2", Role.WORKER).node("v1", Role.WITNESS);
+        new Seed(rig.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
         assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code())
                 .isEqualTo("node_not_ready");
         assertThat(root.post(SELF + "/nodes/v1:makeMaster", "{}").code()).isEqualTo("not_a_worker");

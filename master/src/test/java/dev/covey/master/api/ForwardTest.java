@@ -1,16 +1,17 @@
 package dev.covey.master.api;
 
+import dev.covey.master.api.door.Forwarder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.api.forward.MasterForwarder;
 import dev.covey.master.api.server.Bounds;
 import dev.covey.master.telemetry.NodeFigures;
-import dev.covey.model.Link;
-import dev.covey.model.Meta;
+import dev.covey.model.NodeLink;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.pki.ca.CertificateOrder;
 import dev.covey.pki.identity.Credentials;
@@ -63,7 +64,7 @@ final class ForwardTest {
 
     private Rig elected() {
         cluster.elect("m1");
-        return new Rig(cluster.store("m1"), "m1", _ -> dev.covey.master.api.door.Forwarder.NONE)
+        return new Rig(cluster.store("m1"), "m1", _ -> Forwarder.NONE)
                 .found();
     }
 
@@ -116,7 +117,7 @@ final class ForwardTest {
         var m1 = new Resources(active.store.view()).need(Type.NODE, "m1");
         draft.update(m1, node(port, Seed.pin("m1")));
         draft.create(
-                Meta.first("m2", "master-2", active.time.instant()),
+                ResourceMeta.first("m2", "master-2", active.time.instant()),
                 node(9, Fingerprint.ofKey(standbyKey.publicKey())));
         new Seed(active.store).commit(draft);
         return standby.start().root();
@@ -124,11 +125,11 @@ final class ForwardTest {
 
     private static NodeSpec node(int https, String pin) {
         return new NodeSpec(
-                Set.of(Role.MASTER),
+                Set.of(NodeRole.MASTER),
                 "",
-                List.of(new Link(0, "127.0.0.1", 0)),
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
                 "127.0.0.1",
-                new Ports(https, 8444, 8445, 8446),
+                new NodePorts(https, 8444, 8445, 8446),
                 pin,
                 NodeSpec.Availability.ACTIVE,
                 1000);

@@ -10,8 +10,8 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
-import dev.covey.model.Setting;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Seed;
@@ -41,12 +41,12 @@ final class InstanceConsoleTest {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        InstanceSpec.Wish.NONE,
+                        InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
-                        Setting.NONE);
+                        LaunchSettings.NONE);
         Draft draft = new Draft(rig.store.view());
-        draft.create(Meta.first("b1", "blog", rig.time.instant()), spec);
-        draft.create(Meta.first("b2", "nowhere", rig.time.instant()), spec);
+        draft.create(ResourceMeta.first("b1", "blog", rig.time.instant()), spec);
+        draft.create(ResourceMeta.first("b2", "nowhere", rig.time.instant()), spec);
         draft.status(
                 new Key(Kind.INSTANCE, "b1"),
                 new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));

@@ -1,6 +1,6 @@
 package dev.covey.master.api;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.Member;
@@ -54,7 +54,7 @@ public final class LoneQuorum implements Quorum {
 
     private static Member member(String node, boolean leads) {
         return new Member(
-                PeerSpec.of(node, new Endpoint("127.0.0.1", 8445)),
+                PeerSpec.of(node, new HostPort("127.0.0.1", 8445)),
                 Seat.VOTER,
                 leads,
                 OptionalLong.of(0),

@@ -3,7 +3,7 @@ package dev.covey.master.api;
 import dev.covey.master.api.door.Forwarder;
 import dev.covey.master.api.server.Bounds;
 import dev.covey.master.fleet.ServerPapers;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.tls.PinnedTrust;
 import dev.covey.pki.tls.Tls;
 import dev.covey.runtime.resource.Seed;
@@ -23,7 +23,7 @@ final class OtherCluster implements AutoCloseable {
     private int tokens;
 
     OtherCluster() {
-        new Seed(rig.store).cluster(ID).node("m1", Role.MASTER, Role.WORKER);
+        new Seed(rig.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
         port = rig.start(Optional.of(papers.tls()), Bounds.PUBLIC);
     }
 

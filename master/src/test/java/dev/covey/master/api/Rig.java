@@ -13,14 +13,14 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.errand.Errands;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.AdminSpec;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Link;
-import dev.covey.model.Meta;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Permission;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
-import dev.covey.model.Sealed;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
+import dev.covey.model.SealedSecret;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.Passwords;
 import dev.covey.pki.x509.Authorities;
@@ -126,25 +126,25 @@ public final class Rig implements AutoCloseable {
         Seed seed = new Seed(store);
         seed.cluster(CLUSTER);
         Draft draft = new Draft(store.view());
-        draft.create(Meta.first(NODE, "master-1", time.instant()), node(Role.MASTER, Role.WORKER));
+        draft.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
         draft.create(
-                Meta.first("a1", "anna", time.instant()),
-                new AdminSpec(Permission.ADMIN, HASH, false));
+                ResourceMeta.first("a1", "anna", time.instant()),
+                new AdminSpec(AccessRole.ADMIN, HASH, false));
         draft.create(
-                Meta.first("a2", "victor", time.instant()),
-                new AdminSpec(Permission.VIEWER, HASH, false));
+                ResourceMeta.first("a2", "victor", time.instant()),
+                new AdminSpec(AccessRole.VIEWER, HASH, false));
         seed.commit(draft);
         return this;
     }
 
     /** A node on loopback. */
-    public static NodeSpec node(Role... roles) {
+    public static NodeSpec node(NodeRole... roles) {
         return new NodeSpec(
                 Set.of(roles),
                 "zone-a",
-                List.of(new Link(0, "127.0.0.1", 0)),
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
                 "203.0.113.7",
-                Ports.at(Ports.DEFAULT_BASE),
+                NodePorts.at(NodePorts.DEFAULT_BASE),
                 Seed.pin(NODE),
                 NodeSpec.Availability.ACTIVE,
                 1000);
@@ -209,12 +209,12 @@ public final class Rig implements AutoCloseable {
     private static Seals seals() {
         return new Seals() {
             @Override
-            public Sealed seal(String row, String secret) {
+            public SealedSecret seal(String row, String secret) {
                 return Seed.sealed(secret);
             }
 
             @Override
-            public String open(String row, Sealed sealed) {
+            public String open(String row, SealedSecret sealed) {
                 return Seed.open(sealed);
             }
         };
@@ -266,12 +266,12 @@ public final class Rig implements AutoCloseable {
     }
 
     /** Where this machine is dialled. */
-    public Endpoint address() {
+    public HostPort address() {
         MasterApi running = api;
         if (running == null) {
             throw new IllegalStateException("not started");
         }
-        return new Endpoint("127.0.0.1", running.port());
+        return new HostPort("127.0.0.1", running.port());
     }
 
     @Override

@@ -13,8 +13,8 @@ import dev.covey.model.BackupSchedule;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus.State;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
-import dev.covey.model.Sealed;
+import dev.covey.model.NodeRole;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.Authorities;
@@ -64,7 +64,7 @@ class BackupsTest {
                                                 new OpenSeals(),
                                                 IDS::secret))));
         bench = new EngineBench(new BackupsController(), new OperationsController(jobs));
-        bench.seed.cluster(CLUSTER).node("m1", Role.MASTER).user("anna", 1);
+        bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
         bench.settle();
     }
 
@@ -79,12 +79,12 @@ class BackupsTest {
     /** Seals as the seed does. */
     private static final class OpenSeals implements Seals {
         @Override
-        public Sealed seal(String row, String secret) {
+        public SealedSecret seal(String row, String secret) {
             return Seed.sealed(secret);
         }
 
         @Override
-        public String open(String row, Sealed sealed) {
+        public String open(String row, SealedSecret sealed) {
             return Seed.open(sealed);
         }
     }

@@ -5,11 +5,11 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
-import dev.covey.model.Sealed;
+import dev.covey.model.NodeRole;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIds;
@@ -58,11 +58,11 @@ final class DispatchBench {
         cluster.elect("m1");
         this.store = cluster.store("m1");
         this.seed = new Seed(store);
-        seed.node("m1", Role.MASTER).node("w1", Role.WORKER).node("w2", Role.WORKER);
+        seed.node("m1", NodeRole.MASTER).node("w1", NodeRole.WORKER).node("w2", NodeRole.WORKER);
         this.dispatch = start();
     }
 
-    private String open(String row, Sealed secret) {
+    private String open(String row, SealedSecret secret) {
         if (unopened.contains(row.substring(row.lastIndexOf('/') + 1))) {
             throw new ProblemException(new Problem.Failed("seal_broken", "It was changed."));
         }
@@ -110,7 +110,7 @@ final class DispatchBench {
             for (int n = from; n <= Math.min(last, from + 39); n++) {
                 String id = "u" + n;
                 draft.create(
-                        Meta.first(id, id, Instant.EPOCH),
+                        ResourceMeta.first(id, id, Instant.EPOCH),
                         Seed.userSpec(n, 0, Optional.empty(), routes.apply(n)));
                 draft.status(new Key(Kind.USER, id), active);
             }

@@ -10,7 +10,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.Kind;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Heartbeat;
 import java.util.List;
@@ -36,9 +36,9 @@ class DispatchInstanceTest {
                                 List.of(),
                                 Map.of(),
                                 List.of(),
-                                InstanceSpec.Wish.NONE,
+                                InstanceSpec.Placement.NONE,
                                 InstanceClass.SINGLETON,
-                                Setting.NONE));
+                                LaunchSettings.NONE));
     }
 
     private PlayedAgent registered(String node) {

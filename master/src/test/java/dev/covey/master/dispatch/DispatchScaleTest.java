@@ -2,7 +2,7 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class DispatchScaleTest {
     private void seed() {
         bench.seed.route("a").route("b");
         for (int n = 0; n < NODES; n++) {
-            bench.seed.node("n" + n, Role.WORKER).inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
+            bench.seed.node("n" + n, NodeRole.WORKER).inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
         }
         bench.activeUsers(1, USERS, n -> n % 3 == 0 ? new String[] {"a"} : new String[0]);
     }

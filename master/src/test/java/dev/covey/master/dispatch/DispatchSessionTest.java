@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.covey.master.rows.ObservedInbound;
 import dev.covey.master.rows.ObservedNode;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.FromAgent;
@@ -199,7 +199,7 @@ class DispatchSessionTest {
     @Test
     void a_new_master_is_told_to_all() {
         PlayedAgent agent = registered("w1");
-        bench.seed.node("m2", Role.MASTER);
+        bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
 
         assertThat(agent.told.getLast().getMasters().getMastersCount()).isEqualTo(2);
@@ -211,9 +211,9 @@ class DispatchSessionTest {
         assertThat(offices(agent)).containsExactly("");
 
         bench.group.add("w1");
-        bench.seed.roles("w1", Role.MASTER, Role.WORKER);
+        bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(2));
-        bench.seed.roles("w1", Role.WORKER);
+        bench.seed.roles("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(2));
         assertThat(offices(agent)).endsWith("master, member", "member");
 
@@ -225,7 +225,7 @@ class DispatchSessionTest {
     @Test
     void a_master_that_cannot_confirm_that_it_leads_gives_nobody_an_office() {
         PlayedAgent agent = registered("w1");
-        bench.seed.roles("w1", Role.MASTER, Role.WORKER);
+        bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.cluster.cut("m1");
         bench.pass(Duration.ofSeconds(5));
         assertThat(offices(agent)).containsExactly("");

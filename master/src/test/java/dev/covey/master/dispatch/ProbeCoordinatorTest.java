@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.rows.ProbeVerdict;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -178,7 +178,7 @@ final class ProbeCoordinatorTest {
     private void workers(int count) {
         for (int n = 1; n <= count; n++) {
             if (n > 2) {
-                bench.seed.node("w" + n, Role.WORKER);
+                bench.seed.node("w" + n, NodeRole.WORKER);
             }
             bench.seed.inbound("i" + n, "w" + n, "");
         }

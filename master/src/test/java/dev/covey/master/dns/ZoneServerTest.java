@@ -12,13 +12,13 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.NodeRole;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.SeededIds;
@@ -70,9 +70,9 @@ class ZoneServerTest {
         try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
             port = free.getLocalPort();
         }
-        node("m1", "127.0.0.1", NodeStatus.State.READY, Role.MASTER);
-        node("m2", "10.0.0.2", NodeStatus.State.LOST, Role.MASTER);
-        node("w1", "2001:db8::7", NodeStatus.State.READY, Role.WORKER);
+        node("m1", "127.0.0.1", NodeStatus.State.READY, NodeRole.MASTER);
+        node("m2", "10.0.0.2", NodeStatus.State.LOST, NodeRole.MASTER);
+        node("w1", "2001:db8::7", NodeStatus.State.READY, NodeRole.WORKER);
         seed.cluster("c");
         zone(Optional.of(new DnsZone(ZONE, port)));
     }
@@ -83,9 +83,9 @@ class ZoneServerTest {
         tasks.close();
     }
 
-    private void node(String id, String address, NodeStatus.State state, Role... roles) {
+    private void node(String id, String address, NodeStatus.State state, NodeRole... roles) {
         seed.node(id, roles);
-        seed.change(Type.NODE, id, spec -> spec.withLinks(List.of(new Link(0, address, 0))));
+        seed.change(Type.NODE, id, spec -> spec.withLinks(List.of(new NodeLink(0, address, 0))));
         seed.status(Kind.NODE, id, new NodeStatus(state, Instant.EPOCH, "", "1.0", List.of()));
     }
 
@@ -126,7 +126,7 @@ class ZoneServerTest {
 
     @Test
     void anElasticClusterHasTheAddressesOfItsLoadBalancersThatServe() throws IOException {
-        node("w2", "10.0.0.5", NodeStatus.State.READY, Role.WORKER);
+        node("w2", "10.0.0.5", NodeStatus.State.READY, NodeRole.WORKER);
         ElasticSpec shop =
                 new ElasticSpec(
                         new ContainerSpec(
@@ -136,15 +136,15 @@ class ZoneServerTest {
                                 List.of(),
                                 Map.of(),
                                 List.of(),
-                                InstanceSpec.Wish.NONE,
+                                InstanceSpec.Placement.NONE,
                                 InstanceClass.REPLICA,
-                                Setting.NONE),
+                                LaunchSettings.NONE),
                         1,
-                        new Scale(1, 1, 0.7, 0.2),
-                        new ElasticSpec.Entrance(
+                        new ScalingPolicy(1, 1, 0.7, 0.2),
+                        new ElasticSpec.ListenerSpec(
                                 OptionalInt.of(80),
                                 OptionalInt.of(80),
-                                ElasticSpec.Entrance.Protocol.HTTP,
+                                ElasticSpec.ListenerSpec.Protocol.HTTP,
                                 "",
                                 443,
                                 false,

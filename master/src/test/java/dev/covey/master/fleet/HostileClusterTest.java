@@ -3,7 +3,7 @@ package dev.covey.master.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.Tasks;
@@ -141,7 +141,7 @@ final class HostileClusterTest {
                                         .formatted(body.length(), body)))) {
             Contact contact =
                     new Contact(
-                            List.of(new Endpoint("127.0.0.1", 1), server.address()),
+                            List.of(new HostPort("127.0.0.1", 1), server.address()),
                             papers.digest(),
                             TOKEN);
             assertThat(client.look(contact).cluster()).isEqualTo("c");

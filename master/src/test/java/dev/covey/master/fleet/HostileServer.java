@@ -1,6 +1,6 @@
 package dev.covey.master.fleet;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,8 +40,8 @@ final class HostileServer implements AutoCloseable {
         Thread.ofVirtual().start(this::serve);
     }
 
-    Endpoint address() {
-        return new Endpoint("127.0.0.1", door.getLocalPort());
+    HostPort address() {
+        return new HostPort("127.0.0.1", door.getLocalPort());
     }
 
     private void serve() {

@@ -8,7 +8,7 @@ import dev.covey.model.MailSettings;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.Seed;
@@ -52,7 +52,7 @@ final class PostTest {
     }
 
     private String send(Duration bound) throws InterruptedException {
-        Sealed code = Seed.sealed("12345678");
+        SealedSecret code = Seed.sealed("12345678");
         Letter letter =
                 new Letter(
                         "x",

@@ -2,7 +2,7 @@ package dev.covey.master.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.pki.Digest;
 import dev.covey.runtime.time.FakeClock;
 import java.nio.file.Files;
@@ -123,6 +123,6 @@ final class ServerCpuMonitorTest {
         assertThat(Digest.hex(CpuReporter.addTo("#cloud-config\n"))).startsWith("841f87103bb9ca55");
         assertThat(CpuReporter.addTo("{\"ignition\": {}}")).isEqualTo("{\"ignition\": {}}");
         assertThat(CpuReporter.addTo("#".repeat(33_000)))
-                .hasSizeLessThan(Setting.LONGEST_USER_DATA);
+                .hasSizeLessThan(LaunchSettings.MAX_USER_DATA);
     }
 }

@@ -7,7 +7,7 @@ import dev.covey.master.control.operations.Jobs;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIds;
@@ -145,9 +145,9 @@ class ControlPlaneTest {
         cluster.elect("m1");
         new Seed(cluster.store("m1"))
                 .cluster("c")
-                .node("m1", Role.MASTER)
-                .node("m2", Role.MASTER)
-                .node("w1", Role.WORKER);
+                .node("m1", NodeRole.MASTER)
+                .node("m2", NodeRole.MASTER)
+                .node("w1", NodeRole.WORKER);
         plane1.start();
         plane2.start();
         settle();

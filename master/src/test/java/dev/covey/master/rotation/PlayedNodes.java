@@ -12,8 +12,8 @@ import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.master.rows.ObservedCertificates.Item;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Permission;
-import dev.covey.model.Role;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.Authority;
@@ -49,7 +49,7 @@ final class PlayedNodes {
         this.bench = bench;
         bench.seed.cluster("c1");
         for (String name : names) {
-            bench.seed.node(name, Role.WORKER);
+            bench.seed.node(name, NodeRole.WORKER);
             is(name, NodeStatus.State.READY);
             keys.put(name, P256Key.make());
             String pin = key(name).pin();
@@ -132,7 +132,7 @@ final class PlayedNodes {
 
     private void run(Command command) {
         String id = ids.id();
-        Actor actor = new Actor("covey", Permission.ADMIN);
+        Actor actor = new Actor("covey", AccessRole.ADMIN);
         commands()
                 .run(actor, new Asked(id, id.getBytes(StandardCharsets.UTF_8)), command)
                 .toCompletableFuture()

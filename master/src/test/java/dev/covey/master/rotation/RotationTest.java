@@ -14,7 +14,7 @@ import dev.covey.master.rows.KeyChange;
 import dev.covey.master.swap.Described;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.control.EngineBench;
@@ -61,12 +61,12 @@ final class RotationTest {
     private static Seals seals() {
         return new Seals() {
             @Override
-            public Sealed seal(String row, String secret) {
+            public SealedSecret seal(String row, String secret) {
                 return Seed.sealed(secret);
             }
 
             @Override
-            public String open(String row, Sealed sealed) {
+            public String open(String row, SealedSecret sealed) {
                 return Seed.open(sealed);
             }
         };
@@ -145,7 +145,7 @@ final class RotationTest {
     @Test
     void cancelled_before_the_new_one_issues_all_is_as_it_was() {
         begin(StartRotation.AUTHORITY, Map.of());
-        meanwhile = _ -> bench.seed.change(Type.OPERATION, "o", OperationSpec::stopped);
+        meanwhile = _ -> bench.seed.change(Type.OPERATION, "o", OperationSpec::asCancelled);
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
         assertThat(trust().isSettled()).isTrue();
         assertThat(trust().issuing().read()).isEqualTo(nodes.founding.certificate());

@@ -2,7 +2,7 @@ package dev.covey.master.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ final class AutoscalerTest {
 
     private static final Duration STEP = Duration.ofSeconds(10);
     private static final Duration LONG_AGO = Duration.ofDays(1);
-    private static final Scale USUAL = new Scale(1, 10, 0.7, 0.2);
+    private static final ScalingPolicy USUAL = new ScalingPolicy(1, 10, 0.7, 0.2);
 
     /** What instances do if there is so much work; none can do more than all of its own. */
     private static List<Load> steady(double work, int size) {
@@ -27,8 +27,8 @@ final class AutoscalerTest {
         return history;
     }
 
-    private static int decide(Scale scale, int size, List<Load> history) {
-        return new Autoscaler(scale).decide(size, history, LONG_AGO).size();
+    private static int decide(ScalingPolicy policy, int size, List<Load> history) {
+        return new Autoscaler(policy).decide(size, history, LONG_AGO).size();
     }
 
     @RepeatedTest(200)
@@ -36,22 +36,22 @@ final class AutoscalerTest {
         Random random = new Random(info.getCurrentRepetition());
         double grow = 0.05 + random.nextDouble() * 0.95;
         int least = 1 + random.nextInt(10);
-        Scale scale =
-                new Scale(
+        ScalingPolicy policy =
+                new ScalingPolicy(
                         least, least + random.nextInt(50), grow, random.nextDouble() * grow * 0.99);
-        double work = random.nextDouble() * scale.most();
-        int size = scale.within(1 + random.nextInt(60));
+        double work = random.nextDouble() * policy.most();
+        int size = policy.clamp(1 + random.nextInt(60));
         int turned = 0;
         int way = 0;
         for (int step = 0; step < 200; step++) {
-            int next = decide(scale, size, steady(work, size));
-            assertThat(next).isBetween(scale.least(), scale.most());
+            int next = decide(policy, size, steady(work, size));
+            assertThat(next).isBetween(policy.least(), policy.most());
             turned += way * (next - size) < 0 ? 1 : 0;
             way = next == size ? way : next - size;
             size = next;
         }
-        assertThat(turned).as("turns with %s and %f of work", scale, work).isZero();
-        assertThat(decide(scale, size, steady(work, size))).isEqualTo(size);
+        assertThat(turned).as("turns with %s and %f of work", policy, work).isZero();
+        assertThat(decide(policy, size, steady(work, size))).isEqualTo(size);
     }
 
     @RepeatedTest(50)
@@ -98,7 +98,7 @@ final class AutoscalerTest {
     void whoIsSilentMakesNothingSmaller() {
         List<Load> history =
                 steady(0.1, 4).stream().map(l -> new Load(l.ago(), l.work(), 2, 2)).toList();
-        assertThat(decide(new Scale(2, 10, 0.7, 0.2), 3, history)).isEqualTo(3);
+        assertThat(decide(new ScalingPolicy(2, 10, 0.7, 0.2), 3, history)).isEqualTo(3);
         assertThat(decide(USUAL, 4, List.of())).isEqualTo(4);
     }
 
@@ -112,7 +112,7 @@ final class AutoscalerTest {
 
     @Test
     void otherBoundsCountAtOnce() {
-        assertThat(decide(new Scale(5, 9, 0.7, 0.2), 2, List.of())).isEqualTo(5);
-        assertThat(decide(new Scale(1, 1, 0.7, 0.2), 2, List.of())).isEqualTo(1);
+        assertThat(decide(new ScalingPolicy(5, 9, 0.7, 0.2), 2, List.of())).isEqualTo(5);
+        assertThat(decide(new ScalingPolicy(1, 1, 0.7, 0.2), 2, List.of())).isEqualTo(1);
     }
 }

@@ -2,7 +2,7 @@ package dev.covey.master.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ final class SimulationTest {
         for (int i = 0; i < work.length; i++) {
             load.add(new Simulation.Demand(Duration.ofMinutes(10L * i), work[i]));
         }
-        Scale scale = Scale.of(1, 10, 0.7, 0.2, scaleBy, 0, List.of());
-        return new Simulation(scale).play(1, load, HOUR);
+        ScalingPolicy policy = ScalingPolicy.of(1, 10, 0.7, 0.2, scaleBy, 0, List.of());
+        return new Simulation(policy).play(1, load, HOUR);
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.covey.master.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.InstanceSpec.Wish;
+import dev.covey.model.InstanceSpec.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +21,8 @@ final class SchedulerTest {
         return new Host(id, zone, Optional.empty(), ROOM);
     }
 
-    private static Need need(long gibibytes, Wish wish, Integer... ports) {
-        return new Need(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, wish, Set.of());
+    private static Need need(long gibibytes, Placement placement, Integer... ports) {
+        return new Need(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
     }
 
     private static Optional<String> placed(Scheduler scheduler, Need need) {
@@ -32,7 +32,7 @@ final class SchedulerTest {
     @Test
     void theyAreSpreadAndNoMemoryIsPromisedTwice() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", ""), host("c", "")));
-        Need need = need(1, Wish.NONE);
+        Need need = need(1, Placement.NONE);
         Map<String, Integer> count = new TreeMap<>();
         for (Optional<String> at = placed(scheduler, need); at.isPresent(); ) {
             count.merge(at.get(), 1, Integer::sum);
@@ -48,28 +48,28 @@ final class SchedulerTest {
     @Test
     void roomIsWhatCanBePlaced() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", "")));
-        assertThat(scheduler.room(need(3, Wish.NONE), 3)).isEqualTo(3);
-        assertThat(scheduler.room(need(3, Wish.NONE), 3)).isEqualTo(1);
-        assertThat(scheduler.room(need(3, Wish.NONE), 3)).isZero();
+        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isEqualTo(3);
+        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isEqualTo(1);
+        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isZero();
     }
 
     @Test
     void wishesArePromises() {
         Scheduler scheduler = new Scheduler(List.of(host("a", "x"), host("b", "y")));
-        assertThat(placed(scheduler, need(1, new Wish("", "y", "", "")))).contains("b");
-        assertThat(placed(scheduler, need(1, new Wish("b", "", "", "")))).contains("b");
-        Need apart = need(1, new Wish("", "", "web", ""));
+        assertThat(placed(scheduler, need(1, new Placement("", "y", "", "")))).contains("b");
+        assertThat(placed(scheduler, need(1, new Placement("b", "", "", "")))).contains("b");
+        Need apart = need(1, new Placement("", "", "web", ""));
         assertThat(placed(scheduler, apart)).contains("a");
         assertThat(placed(scheduler, apart)).contains("b");
         assertThat(placed(scheduler, apart)).isEmpty();
         assertThat(scheduler.why(apart)).contains("2 with another 'web'");
-        assertThat(scheduler.why(need(1, new Wish("a", "y", "", ""))))
+        assertThat(scheduler.why(need(1, new Placement("a", "y", "", ""))))
                 .isEqualTo("No worker can take it: 1 not the requested node; 1 not in zone 'y'.");
     }
 
     @Test
     void whoBelongTogetherShareAWorkerAndMoveTogether() {
-        Need together = need(3, new Wish("", "", "", "shop"));
+        Need together = need(3, new Placement("", "", "", "shop"));
         Scheduler scheduler = new Scheduler(List.of(host("a", ""), host("b", "")));
         assertThat(placed(scheduler, together)).contains("a");
         assertThat(placed(scheduler, together)).contains("a");
@@ -87,18 +87,18 @@ final class SchedulerTest {
     @Test
     void aPortOfAWorkerIsGivenOnce() {
         Scheduler scheduler = new Scheduler(List.of(host("a", "")));
-        assertThat(placed(scheduler, need(1, Wish.NONE, 80, 443))).contains("a");
-        assertThat(placed(scheduler, need(1, Wish.NONE, 443))).isEmpty();
-        assertThat(placed(scheduler, need(1, Wish.NONE, 8080))).contains("a");
+        assertThat(placed(scheduler, need(1, Placement.NONE, 80, 443))).contains("a");
+        assertThat(placed(scheduler, need(1, Placement.NONE, 443))).isEmpty();
+        assertThat(placed(scheduler, need(1, Placement.NONE, 8080))).contains("a");
     }
 
     @Test
     void whoTakesNoneSaysWhy() {
         Host drained = new Host("a", "", Optional.of("drained"), ROOM);
         Scheduler scheduler = new Scheduler(List.of(drained));
-        assertThat(scheduler.place(need(1, Wish.NONE))).isEmpty();
-        assertThat(scheduler.why(need(1, Wish.NONE))).contains("1 drained");
-        assertThat(new Scheduler(List.of()).why(need(1, Wish.NONE))).contains("no worker");
+        assertThat(scheduler.place(need(1, Placement.NONE))).isEmpty();
+        assertThat(scheduler.why(need(1, Placement.NONE))).contains("1 drained");
+        assertThat(new Scheduler(List.of()).why(need(1, Placement.NONE))).contains("no worker");
     }
 
     @Test
@@ -108,7 +108,7 @@ final class SchedulerTest {
         Scheduler one = new Scheduler(hosts);
         Scheduler two = new Scheduler(others);
         for (int i = 0; i < 60; i++) {
-            Need need = need(1 + i % 3, Wish.NONE);
+            Need need = need(1 + i % 3, Placement.NONE);
             assertThat(placed(one, need)).isEqualTo(placed(two, need));
         }
     }

@@ -2,7 +2,7 @@ package dev.covey.master.subscription;
 
 import dev.covey.master.subscription.choice.Boards;
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Randomness;
@@ -96,7 +96,7 @@ public final class SubscriptionRate {
                         sealer.seal(row, Village.credential(number)),
                         sealer.seal(row, Village.token(number)),
                         hash);
-        draft.create(Meta.first(id, id, Instant.EPOCH), spec);
+        draft.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
         draft.put("x/sub/" + hash, Json.utf8(id));
     }
 

@@ -6,7 +6,7 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.resource.Draft;
@@ -99,7 +99,7 @@ class SubscriptionsTest {
     void anInboundOfANodeThatIsNoWorkerAnyMoreIsLeftOut() {
         twoRoutes().user(1);
 
-        village.seed.change(Type.NODE, "w2", n -> n.withRoles(Set.of(Role.MASTER)));
+        village.seed.change(Type.NODE, "w2", n -> n.withRoles(Set.of(NodeRole.MASTER)));
 
         assertThat(names(village.links(1))).containsExactly("🇩🇪 Berlin");
     }

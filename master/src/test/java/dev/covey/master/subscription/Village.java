@@ -9,11 +9,11 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
@@ -64,12 +64,12 @@ public final class Village {
                 "village",
                 OwnClusterSpec.initial("")
                         .withSettings("Village VPN", "https://example.com/?a=ü", Optional.empty()));
-        seed.node("m1", Role.MASTER);
+        seed.node("m1", NodeRole.MASTER);
     }
 
     /** A worker that is ready. */
     public Village worker(String id) {
-        seed.node(id, Role.WORKER);
+        seed.node(id, NodeRole.WORKER);
         return node(id, NodeStatus.State.READY);
     }
 
@@ -93,7 +93,7 @@ public final class Village {
                         PUBLIC_KEY,
                         List.of("0123456789abcdef"),
                         List.of());
-        Meta meta = Meta.first(id, name, clock.instant());
+        ResourceMeta meta = ResourceMeta.first(id, name, clock.instant());
         seed.commit(new Draft(store.view()).create(meta, spec));
         return inbound(id, InboundStatus.State.ACTIVE);
     }
@@ -125,7 +125,7 @@ public final class Village {
         String hash = Tokens.hash(token(number));
         Draft draft = new Draft(store.view());
         draft.create(
-                Meta.first(id, id, clock.instant()),
+                ResourceMeta.first(id, id, clock.instant()),
                 new UserSpec(
                         number,
                         true,

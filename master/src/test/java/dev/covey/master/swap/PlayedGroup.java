@@ -1,6 +1,6 @@
 package dev.covey.master.swap;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.quorum.Member;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.Quorum;
@@ -35,7 +35,7 @@ final class PlayedGroup implements Quorum {
 
     private Member member(String node, Seat seat) {
         return new Member(
-                PeerSpec.of(node, new Endpoint(node + ".example", 8445)),
+                PeerSpec.of(node, new HostPort(node + ".example", 8445)),
                 seat,
                 node.equals(leader),
                 OptionalLong.of(0),

@@ -10,7 +10,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.SeededIds;
@@ -35,7 +35,7 @@ final class StandInJobTest {
 
     @BeforeEach
     void begin() {
-        bench.seed.node("m1", Role.MASTER).node("m2", Role.MASTER).node("w1", Role.WORKER);
+        bench.seed.node("m1", NodeRole.MASTER).node("m2", NodeRole.MASTER).node("w1", NodeRole.WORKER);
         group.seats.put("m2", Seat.VOTER);
         is("w1", State.READY);
         is("m2", State.LOST);
@@ -59,7 +59,7 @@ final class StandInJobTest {
         bench.clock.advance(time);
         is("m2", lost);
         for (String node : List.of("m2", "w1")) {
-            if (roles(node).contains(Role.MASTER)) {
+            if (roles(node).contains(NodeRole.MASTER)) {
                 group.seats.put(node, Seat.VOTER);
             } else {
                 group.seats.remove(node);
@@ -67,7 +67,7 @@ final class StandInJobTest {
         }
     }
 
-    private Set<Role> roles(String node) {
+    private Set<NodeRole> roles(String node) {
         return bench.resources().need(Type.NODE, node).spec().roles();
     }
 
@@ -94,8 +94,8 @@ final class StandInJobTest {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("m1");
         assertThat(group.seats).containsOnlyKeys("m1", "w1");
-        assertThat(roles("w1")).containsExactlyInAnyOrder(Role.MASTER, Role.WORKER);
-        assertThat(roles("m2")).containsExactly(Role.WORKER);
+        assertThat(roles("w1")).containsExactlyInAnyOrder(NodeRole.MASTER, NodeRole.WORKER);
+        assertThat(roles("m2")).containsExactly(NodeRole.WORKER);
     }
 
     @Test
@@ -103,7 +103,7 @@ final class StandInJobTest {
         lost = State.READY;
 
         assertThat(run()).isEqualTo("m2");
-        assertThat(roles("w1")).containsExactly(Role.WORKER);
-        assertThat(roles("m2")).containsExactly(Role.MASTER);
+        assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
+        assertThat(roles("m2")).containsExactly(NodeRole.MASTER);
     }
 }

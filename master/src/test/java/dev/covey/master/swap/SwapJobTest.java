@@ -11,7 +11,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.SeededIds;
@@ -54,7 +54,7 @@ final class SwapJobTest {
                                                 bench.clock,
                                                 this::pause))));
         for (String node : List.of("m1", "w1")) {
-            bench.seed.node(node, node.equals("m1") ? Role.MASTER : Role.WORKER);
+            bench.seed.node(node, node.equals("m1") ? NodeRole.MASTER : NodeRole.WORKER);
         }
         bench.seed.status(
                 Kind.NODE,
@@ -79,7 +79,7 @@ final class SwapJobTest {
             return;
         }
         for (String node : List.of("m1", "w1")) {
-            boolean master = roles(node).contains(Role.MASTER);
+            boolean master = roles(node).contains(NodeRole.MASTER);
             if (master && group.seats.containsKey(node)) {
                 group.seats.put(node, Seat.VOTER);
             } else if (master) {
@@ -90,7 +90,7 @@ final class SwapJobTest {
         }
     }
 
-    private Set<Role> roles(String node) {
+    private Set<NodeRole> roles(String node) {
         return bench.resources().need(Type.NODE, node).spec().roles();
     }
 
@@ -107,8 +107,8 @@ final class SwapJobTest {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("w1");
         assertThat(group.seats).containsOnlyKeys("w1");
-        assertThat(roles("w1")).containsExactlyInAnyOrder(Role.MASTER, Role.WORKER);
-        assertThat(roles("m1")).containsExactly(Role.WORKER);
+        assertThat(roles("w1")).containsExactlyInAnyOrder(NodeRole.MASTER, NodeRole.WORKER);
+        assertThat(roles("m1")).containsExactly(NodeRole.WORKER);
     }
 
     @Test
@@ -126,16 +126,16 @@ final class SwapJobTest {
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(ProblemException.class)
                 .hasMessageContaining("to have a copy of the database within 1800 s");
-        assertThat(roles("w1")).containsExactly(Role.WORKER);
-        assertThat(roles("m1")).containsExactly(Role.MASTER);
+        assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
+        assertThat(roles("m1")).containsExactly(NodeRole.MASTER);
         assertThat(group.leader).isEqualTo("m1");
     }
 
     @Test
     void cancelled_before_the_lead_is_handed_over_it_is_undone() {
-        bench.seed.change(Type.OPERATION, "o", OperationSpec::stopped);
+        bench.seed.change(Type.OPERATION, "o", OperationSpec::asCancelled);
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
-        assertThat(roles("w1")).containsExactly(Role.WORKER);
+        assertThat(roles("w1")).containsExactly(NodeRole.WORKER);
         assertThat(group.leader).isEqualTo("m1");
     }
 }

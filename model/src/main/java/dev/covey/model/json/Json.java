@@ -24,16 +24,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Json {
 
-    private static final int DEEPEST = 32;
-    private static final int LONGEST_TEXT = 1 << 20;
+    private static final int MAX_DEPTH = 32;
+    private static final int MAX_TEXT = 1 << 20;
 
     private static final JsonFactory FACTORY =
             JsonFactory.builder()
                     .recyclerPool(JsonRecyclerPools.sharedConcurrentDequePool())
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
-                                    .maxNestingDepth(DEEPEST)
-                                    .maxStringLength(LONGEST_TEXT)
+                                    .maxNestingDepth(MAX_DEPTH)
+                                    .maxStringLength(MAX_TEXT)
                                     .build())
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build();
@@ -55,7 +55,7 @@ public final class Json {
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
                     .addModule(StoredFormats.module())
-                    .annotationIntrospector(new EnumWords());
+                    .annotationIntrospector(new EnumNameIntrospector());
         }
     }
 

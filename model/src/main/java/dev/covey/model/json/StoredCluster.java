@@ -2,7 +2,7 @@ package dev.covey.model.json;
 
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
@@ -74,7 +74,7 @@ record StoredCluster(
     ClusterSpec toSpec() {
         long kinds =
                 Stream.of(self, remote.isPresent(), elastic.isPresent()).filter(is -> is).count();
-        Check.that(kinds == 1, "self", "exactly one of self, remote and elastic", kinds);
+        FieldChecks.that(kinds == 1, "self", "exactly one of self, remote and elastic", kinds);
         if (remote.isPresent()) {
             return new LinkedClusterSpec(remote.get());
         }
@@ -100,9 +100,9 @@ record StoredCluster(
         if (spec.vpn().isEmpty()) {
             return spec;
         }
-        ElasticSpec.Entrance old = spec.entrance();
-        ElasticSpec.Entrance mapped =
-                new ElasticSpec.Entrance(
+        ElasticSpec.ListenerSpec old = spec.entrance();
+        ElasticSpec.ListenerSpec mapped =
+                new ElasticSpec.ListenerSpec(
                         mapping.apply(old.port()),
                         mapping.apply(old.inside()),
                         old.protocol(),

@@ -5,8 +5,8 @@ import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.PublishedPort;
-import dev.covey.model.Sealed;
-import dev.covey.model.Setting;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.LaunchSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +17,12 @@ record StoredInstance(
         String flavor,
         boolean running,
         List<String> command,
-        Map<String, Sealed> environment,
+        Map<String, SealedSecret> environment,
         List<PublishedPort> ports,
-        InstanceSpec.Wish wish,
+        InstanceSpec.Placement wish,
         InstanceClass kind,
         Optional<StoredOwner> owner,
-        Setting setting) {
+        LaunchSettings setting) {
 
     record StoredOwner(String cluster, int version) {
         private static final int BASTION_VERSION = 0;
@@ -61,7 +61,7 @@ record StoredInstance(
                             List.of(),
                             Map.of(),
                             spec.ports(),
-                            InstanceSpec.Wish.NONE,
+                            InstanceSpec.Placement.NONE,
                             InstanceClass.REPLICA,
                             owner,
                             spec.setting());
@@ -70,7 +70,7 @@ record StoredInstance(
 
     InstanceSpec toSpec() {
         Optional<InstanceSpec.Owner> ownedBy = owner.map(StoredOwner::toOwner);
-        return setting.isAbroad()
+        return setting.runsInCloud()
                 ? new CloudServerSpec(image, flavor, running, ports, ownedBy, setting)
                 : new ContainerSpec(
                         image,

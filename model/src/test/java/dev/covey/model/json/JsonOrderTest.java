@@ -2,8 +2,8 @@ package dev.covey.model.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Endpoint;
-import dev.covey.model.Role;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeRole;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The order of {@code Map.of} changes with each JVM; shuffled collections stand in for that. */
 final class JsonOrderTest {
 
-    record Nested(Map<String, Object> map, Optional<Set<Role>> roles, Set<Endpoint> endpoints) {}
+    record Nested(Map<String, Object> map, Optional<Set<NodeRole>> roles, Set<HostPort> endpoints) {}
 
     @Test
     void equalValuesGiveEqualBytesInEveryIterationOrder() {
@@ -40,7 +40,7 @@ final class JsonOrderTest {
                         "b",
                         Set.of(3, 1, 2),
                         "a",
-                        EnumSet.of(Role.WORKER, Role.WITNESS));
+                        EnumSet.of(NodeRole.WORKER, NodeRole.WITNESS));
 
         assertThat(Json.text(value).replace('"', '\''))
                 .isEqualTo("{'a':['witness','worker'],'b':[1,2,3],'c':[2,1]}");
@@ -53,8 +53,8 @@ final class JsonOrderTest {
         }
         return new Nested(
                 map,
-                Optional.of(shuffled(random, List.of(Role.values()))),
-                shuffled(random, List.of(new Endpoint("a", 1), new Endpoint("b", 2))));
+                Optional.of(shuffled(random, List.of(NodeRole.values()))),
+                shuffled(random, List.of(new HostPort("a", 1), new HostPort("b", 2))));
     }
 
     private static <T> Set<T> shuffled(Random random, List<T> elements) {

@@ -1,6 +1,6 @@
 package dev.covey.pki.ca;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Randomness;
@@ -109,7 +109,7 @@ public final class Authority {
      *     order
      */
     public List<X509Certificate> issue(CertificateOrder order, Instant now, Randomness random) {
-        Check.that(
+        FieldChecks.that(
                 order.name().clusterId().equals(clusterId()),
                 "clusterId",
                 "the id of this cluster",

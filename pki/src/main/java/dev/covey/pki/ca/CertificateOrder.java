@@ -1,6 +1,6 @@
 package dev.covey.pki.ca;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.PeerName;
 import java.security.PublicKey;
@@ -32,24 +32,24 @@ public record CertificateOrder(
     public CertificateOrder {
         dnsNames = Set.copyOf(dnsNames);
         addresses = Set.copyOf(addresses);
-        Check.most("dnsNames", dnsNames.size(), MOST_NAMES);
-        Check.most("addresses", addresses.size(), MOST_NAMES);
+        FieldChecks.maxCount("dnsNames", dnsNames.size(), MOST_NAMES);
+        FieldChecks.maxCount("addresses", addresses.size(), MOST_NAMES);
         for (String each : dnsNames) {
-            Check.that(
+            FieldChecks.that(
                     each.length() <= 253 && DNS_NAME.matcher(each).matches(),
                     "dnsNames",
                     "a host name",
                     each);
         }
         for (String each : addresses) {
-            Check.that(IpAddress.is(each), "addresses", "an IPv4 or IPv6 address", each);
+            FieldChecks.that(IpAddress.is(each), "addresses", "an IPv4 or IPv6 address", each);
         }
-        Check.that(
+        FieldChecks.that(
                 life.compareTo(Duration.ofMinutes(1)) >= 0 && life.compareTo(Authority.LIFE) <= 0,
                 "life",
                 "between one minute and ten years",
                 life);
-        Check.that(
+        FieldChecks.that(
                 name.kind() != PeerName.Kind.AUTHORITY,
                 "name",
                 "a subject other than a CA",

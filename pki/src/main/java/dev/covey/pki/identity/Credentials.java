@@ -1,6 +1,6 @@
 package dev.covey.pki.identity;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.x509.Fingerprint;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -15,7 +15,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     public Credentials {
         chain = List.copyOf(chain);
-        Check.range("certificates", chain.size(), 1, 8);
+        FieldChecks.range("certificates", chain.size(), 1, 8);
     }
 
     /** Returns the leaf certificate. */

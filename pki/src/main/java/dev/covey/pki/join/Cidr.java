@@ -1,6 +1,6 @@
 package dev.covey.pki.join;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.x509.IpAddress;
 import java.net.InetAddress;
 
@@ -15,7 +15,7 @@ public record Cidr(InetAddress address, int bits) {
     private static final String EXPECTED = "an address range such as 10.0.0.0/8 or 2001:db8::/32";
 
     public Cidr {
-        Check.range("cidr", bits, 0, address.getAddress().length * 8L);
+        FieldChecks.range("cidr", bits, 0, address.getAddress().length * 8L);
     }
 
     /** Parses a range, reporting errors for the field {@code cidr}. */
@@ -25,16 +25,16 @@ public record Cidr(InetAddress address, int bits) {
 
     /** Parses a range, reporting errors for the given field. */
     public static Cidr parse(String field, String text) {
-        Check.text(field, text, 1, 64);
+        FieldChecks.text(field, text, 1, 64);
         int slash = text.indexOf('/');
         String head = slash < 0 ? text : text.substring(0, slash);
-        Check.that(IpAddress.is(head), field, EXPECTED, text);
+        FieldChecks.that(IpAddress.is(head), field, EXPECTED, text);
         InetAddress address = InetAddress.ofLiteral(head);
         if (slash < 0) {
             return new Cidr(address, address.getAddress().length * 8);
         }
         String tail = text.substring(slash + 1);
-        Check.that(
+        FieldChecks.that(
                 tail.matches("0|[1-9][0-9]{0,2}")
                         && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
                 field,

@@ -4,7 +4,7 @@ import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.Set;
  * @param from the source address
  * @param roles the requested roles
  */
-public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) {
+public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> roles) {
 
     public JoinAttempt {
         roles = Set.copyOf(roles);
@@ -61,7 +61,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<Role> roles) 
                             + " join-info'."));
     }
 
-    private static String words(Set<Role> roles) {
+    private static String words(Set<NodeRole> roles) {
         return roles.isEmpty()
                 ? "nothing"
                 : String.join(

@@ -1,8 +1,8 @@
 package dev.covey.pki.join;
 
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Role;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeRole;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -20,11 +20,11 @@ import java.util.Set;
  * @param expiresAt cluster time, whole seconds; enforced only by masters
  */
 public record JoinString(
-        List<Endpoint> masters,
+        List<HostPort> masters,
         String authorityDigest,
         String secretId,
         JoinSecret secret,
-        Set<Role> roles,
+        Set<NodeRole> roles,
         Instant expiresAt) {
 
     /** Maximum number of master addresses in a join string. */
@@ -32,14 +32,14 @@ public record JoinString(
 
     public JoinString {
         masters = List.copyOf(masters);
-        Check.range("masters", masters.size(), 1, MOST_MASTERS);
-        Check.that(
+        FieldChecks.range("masters", masters.size(), 1, MOST_MASTERS);
+        FieldChecks.that(
                 authorityDigest.matches("[0-9a-f]{64}"),
                 "authorityDigest",
                 "64 hexadecimal digits",
                 authorityDigest);
-        Check.id("secretId", secretId);
-        Check.that(!roles.isEmpty(), "roles", "at least one role", "none");
+        FieldChecks.id("secretId", secretId);
+        FieldChecks.that(!roles.isEmpty(), "roles", "at least one role", "none");
         roles = Set.copyOf(roles);
         expiresAt = expiresAt.truncatedTo(ChronoUnit.SECONDS);
     }

@@ -1,9 +1,9 @@
 package dev.covey.pki.join;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.Digest;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -49,7 +49,7 @@ final class JoinStringText {
         out.put(HexFormat.of().parseHex(value.authorityDigest()));
         putText(out, value.secretId());
         out.put((byte) value.masters().size());
-        for (Endpoint master : value.masters()) {
+        for (HostPort master : value.masters()) {
             out.putShort((short) master.port());
             putText(out, master.host());
         }
@@ -113,16 +113,16 @@ final class JoinStringText {
     }
 
     private static JoinString parse(ByteBuffer in) {
-        Set<Role> roles = roles(in.get());
+        Set<NodeRole> roles = roles(in.get());
         Instant expiresAt = Instant.ofEpochSecond(in.getLong());
         byte[] secret = bytes(in, JoinSecret.BYTES);
         byte[] digest = bytes(in, 32);
         String secretId = text(in);
         int count = Byte.toUnsignedInt(in.get());
-        List<Endpoint> masters = new ArrayList<>();
+        List<HostPort> masters = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int port = Short.toUnsignedInt(in.getShort());
-            masters.add(new Endpoint(text(in), port));
+            masters.add(new HostPort(text(in), port));
         }
         if (in.hasRemaining()) {
             throw new ArithmeticException("bytes left over");
@@ -136,13 +136,13 @@ final class JoinStringText {
                 expiresAt);
     }
 
-    private static byte bits(Set<Role> roles) {
+    private static byte bits(Set<NodeRole> roles) {
         return (byte) roles.stream().mapToInt(JoinStringText::bit).sum();
     }
 
-    private static Set<Role> roles(byte bits) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
-        for (Role role : Role.values()) {
+    private static Set<NodeRole> roles(byte bits) {
+        Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
+        for (NodeRole role : NodeRole.values()) {
             if ((bits & bit(role)) != 0) {
                 roles.add(role);
             }
@@ -154,7 +154,7 @@ final class JoinStringText {
     }
 
     // Explicit values keep the format independent of the enum's order.
-    private static int bit(Role role) {
+    private static int bit(NodeRole role) {
         return switch (role) {
             case MASTER -> 1;
             case WORKER -> 2;

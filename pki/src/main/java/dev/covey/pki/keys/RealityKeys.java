@@ -1,6 +1,6 @@
 package dev.covey.pki.keys;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.Randomness;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -37,7 +37,7 @@ public record RealityKeys(String privateKey, String publicKey) {
     /** Derives the key pair from a private key. Errors do not quote the input. */
     public static RealityKeys of(String privateKey) {
         boolean form = privateKey.matches("[A-Za-z0-9_-]{43}");
-        Check.that(form, "privateKey", "32 bytes in base64url", "something else");
+        FieldChecks.that(form, "privateKey", "32 bytes in base64url", "something else");
         return of(Base64.getUrlDecoder().decode(privateKey));
     }
 

@@ -2,7 +2,7 @@ package dev.covey.pki.seal;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.pki.Randomness;
 import dev.covey.pki.seal.SealKeys.SealKey;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ public final class Sealer {
      *
      * @param place its row key and field; the same value is required to open it
      */
-    public Sealed seal(String place, byte[] secret) {
+    public SealedSecret seal(String place, byte[] secret) {
         if (secret.length > MOST) {
             throw new IllegalArgumentException("more than " + MOST + " bytes to seal");
         }
@@ -55,19 +55,19 @@ public final class Sealer {
                             .put(nonce)
                             .put(sealed)
                             .array();
-            return new Sealed(Base64.getUrlEncoder().withoutPadding().encodeToString(box));
+            return new SealedSecret(Base64.getUrlEncoder().withoutPadding().encodeToString(box));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
     }
 
     /** Seals a text in UTF-8. */
-    public Sealed seal(String place, String secret) {
+    public SealedSecret seal(String place, String secret) {
         return seal(place, secret.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Decrypts a secret; throws if it was modified, moved or sealed with an unknown key. */
-    public byte[] open(String place, Sealed sealed) {
+    public byte[] open(String place, SealedSecret sealed) {
         byte[] box = decode(place, sealed);
         SealKey key = keys.named(keyId(box)).orElseThrow(() -> refused(place));
         byte[] nonce = Arrays.copyOfRange(box, SealKey.ID_BYTES, HEAD_BYTES);
@@ -80,16 +80,16 @@ public final class Sealer {
     }
 
     /** Decrypts a secret as UTF-8 text. */
-    public String openText(String place, Sealed sealed) {
+    public String openText(String place, SealedSecret sealed) {
         return new String(open(place, sealed), StandardCharsets.UTF_8);
     }
 
     /** Returns whether a secret is sealed with the newest key; if not, it should be resealed. */
-    public boolean newest(String place, Sealed sealed) {
+    public boolean newest(String place, SealedSecret sealed) {
         return keyId(decode(place, sealed)).equals(keys.newest().id());
     }
 
-    private static byte[] decode(String place, Sealed sealed) {
+    private static byte[] decode(String place, SealedSecret sealed) {
         if (sealed.box().length() > 2 * MOST) {
             throw refused(place);
         }

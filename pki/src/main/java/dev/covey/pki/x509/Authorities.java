@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.Digest;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -26,9 +26,9 @@ public record Authorities(List<X509Certificate> certificates) {
 
     public Authorities {
         certificates = List.copyOf(certificates);
-        Check.range("authorities", certificates.size(), 1, MOST);
+        FieldChecks.range("authorities", certificates.size(), 1, MOST);
         for (X509Certificate each : certificates) {
-            Check.that(
+            FieldChecks.that(
                     isAuthority(each),
                     "authorities",
                     "self-signed certificate authorities",

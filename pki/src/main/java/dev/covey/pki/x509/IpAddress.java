@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -24,7 +24,7 @@ public final class IpAddress {
 
     /** Parses an address, reporting errors for the given field. */
     public static InetAddress read(String field, String text) {
-        Check.that(is(text), field, "an IPv4 or IPv6 address", text);
+        FieldChecks.that(is(text), field, "an IPv4 or IPv6 address", text);
         return InetAddress.ofLiteral(text);
     }
 

@@ -1,6 +1,6 @@
 package dev.covey.pki.x509;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -52,8 +52,8 @@ public record PeerName(String clusterId, Kind kind, String id) {
                             + "/([a-z0-9][a-z0-9-]{0,63})");
 
     public PeerName {
-        Check.id("clusterId", clusterId);
-        Check.id("id", id);
+        FieldChecks.id("clusterId", clusterId);
+        FieldChecks.id("id", id);
     }
 
     /** A node of a cluster. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.Refusals;
 import java.net.InetAddress;
 import java.util.List;
@@ -22,8 +22,8 @@ class JoinAttemptTest {
 
     private final JoinSecret secret = JoinSecret.make(RANDOM);
     private final JoinStringSpec spec =
-            JoinStringSpec.atOnce(
-                    Set.of(Role.WORKER, Role.MASTER),
+            JoinStringSpec.withoutApproval(
+                    Set.of(NodeRole.WORKER, NodeRole.MASTER),
                     secret.hash(),
                     NOW.plusSeconds(60),
                     2,
@@ -31,29 +31,29 @@ class JoinAttemptTest {
 
     @Test
     void aMachineWithTheSecretIsLetIn() {
-        attempt(secret, "192.0.2.9", Role.WORKER).check(spec, UNUSED, NOW);
-        attempt(JoinSecret.parse(secret.text()), "192.0.2.9", Role.WORKER, Role.MASTER)
+        attempt(secret, "192.0.2.9", NodeRole.WORKER).check(spec, UNUSED, NOW);
+        attempt(JoinSecret.parse(secret.text()), "192.0.2.9", NodeRole.WORKER, NodeRole.MASTER)
                 .check(spec, JoinStringStatus.of(List.of("n1")), NOW);
     }
 
     @Test
     void aWrongSecretLearnsNothingElse() {
-        var wrong = attempt(JoinSecret.make(RANDOM), "203.0.113.1", Role.WITNESS);
+        var wrong = attempt(JoinSecret.make(RANDOM), "203.0.113.1", NodeRole.WITNESS);
         assertThat(Refusals.of(() -> wrong.check(spec, UNUSED, NOW.plusSeconds(999))))
                 .isEqualTo(JoinAttempt.unknown().problem());
     }
 
     @Test
     void eachConditionHasItsOwnRefusal() {
-        var good = attempt(secret, "192.0.2.9", Role.WORKER);
+        var good = attempt(secret, "192.0.2.9", NodeRole.WORKER);
         assertThat(Refusals.code(() -> good.check(spec, UNUSED, spec.expiresAt())))
                 .isEqualTo("join_string_expired");
         var used = JoinStringStatus.of(List.of("n1", "n2"));
         assertThat(Refusals.code(() -> good.check(spec, used, NOW))).isEqualTo("join_string_used");
-        var elsewhere = attempt(secret, "192.0.3.9", Role.WORKER);
+        var elsewhere = attempt(secret, "192.0.3.9", NodeRole.WORKER);
         assertThat(Refusals.code(() -> elsewhere.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_address");
-        var witness = attempt(secret, "192.0.2.9", Role.WITNESS);
+        var witness = attempt(secret, "192.0.2.9", NodeRole.WITNESS);
         assertThat(Refusals.code(() -> witness.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_role");
     }
@@ -97,7 +97,7 @@ class JoinAttemptTest {
         assertThat(Refusals.code(() -> Cidr.parse(text))).isEqualTo("invalid");
     }
 
-    private static JoinAttempt attempt(JoinSecret secret, String from, Role... roles) {
+    private static JoinAttempt attempt(JoinSecret secret, String from, NodeRole... roles) {
         return new JoinAttempt(secret, InetAddress.ofLiteral(from), Set.of(roles));
     }
 }

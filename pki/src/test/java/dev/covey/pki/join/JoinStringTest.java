@@ -4,10 +4,10 @@ import static dev.covey.pki.TestTrust.NOW;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.Digest;
 import dev.covey.pki.Refusals;
 import java.util.List;
@@ -23,13 +23,13 @@ class JoinStringTest {
     private final JoinString value =
             new JoinString(
                     List.of(
-                            new Endpoint("192.0.2.7", 8443),
-                            new Endpoint("2001:db8::7", 65535),
-                            new Endpoint("vpn.example.com", 443)),
+                            new HostPort("192.0.2.7", 8443),
+                            new HostPort("2001:db8::7", 65535),
+                            new HostPort("vpn.example.com", 443)),
                     Digest.hex("authority"),
                     "3b6f5c1e-0d0e-4a3b-9a56-2f6f7a1b2c3d",
                     secret,
-                    Set.of(Role.MASTER, Role.WORKER),
+                    Set.of(NodeRole.MASTER, NodeRole.WORKER),
                     NOW);
     private final String text = value.text();
 
@@ -122,7 +122,7 @@ class JoinStringTest {
     void theLargestStringFits() {
         String host =
                 "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(61);
-        var many = java.util.Collections.nCopies(JoinString.MOST_MASTERS, new Endpoint(host, 1));
+        var many = java.util.Collections.nCopies(JoinString.MOST_MASTERS, new HostPort(host, 1));
         var large =
                 new JoinString(
                         many, value.authorityDigest(), "i".repeat(64), secret, value.roles(), NOW);

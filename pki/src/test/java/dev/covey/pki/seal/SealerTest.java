@@ -4,7 +4,7 @@ import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.pki.Refusals;
 import java.util.Base64;
 import java.util.List;
@@ -19,7 +19,7 @@ class SealerTest {
 
     @Test
     void aSealedSecretOpensInItsPlaceOnly() {
-        Sealed box = sealer.seal(PLACE, "secret");
+        SealedSecret box = sealer.seal(PLACE, "secret");
         assertThat(sealer.openText(PLACE, box)).isEqualTo("secret");
         assertThat(Refusals.code(() -> sealer.open("r/user/u2#credential", box)))
                 .isEqualTo("seal_broken");
@@ -29,7 +29,7 @@ class SealerTest {
 
     @Test
     void otherKeysDoNotOpenIt() {
-        Sealed box = sealer.seal(PLACE, "secret");
+        SealedSecret box = sealer.seal(PLACE, "secret");
         Sealer other = new Sealer(SealKeys.make(RANDOM), RANDOM);
         assertThat(Refusals.code(() -> other.open(PLACE, box))).isEqualTo("seal_broken");
     }
@@ -40,23 +40,23 @@ class SealerTest {
         for (int i = 0; i < box.length; i++) {
             byte[] broken = box.clone();
             broken[i] ^= 1;
-            Sealed sealed = new Sealed(Base64.getUrlEncoder().encodeToString(broken));
+            SealedSecret sealed = new SealedSecret(Base64.getUrlEncoder().encodeToString(broken));
             assertThat(Refusals.code(() -> sealer.open(PLACE, sealed))).isEqualTo("seal_broken");
         }
         for (String text : List.of("", "A", "!!!", "A".repeat(1_000_000))) {
-            assertThat(Refusals.code(() -> sealer.open(PLACE, new Sealed(text))))
+            assertThat(Refusals.code(() -> sealer.open(PLACE, new SealedSecret(text))))
                     .isEqualTo("seal_broken");
         }
     }
 
     @Test
     void keysRotateWhileOldBoxesStillOpen() {
-        Sealed old = sealer.seal(PLACE, "secret");
+        SealedSecret old = sealer.seal(PLACE, "secret");
         SealKeys two = keys.rotated(RANDOM);
         Sealer next = new Sealer(two, RANDOM);
         assertThat(next.openText(PLACE, old)).isEqualTo("secret");
         assertThat(next.newest(PLACE, old)).isFalse();
-        Sealed again = next.seal(PLACE, next.open(PLACE, old));
+        SealedSecret again = next.seal(PLACE, next.open(PLACE, old));
         assertThat(next.newest(PLACE, again)).isTrue();
         Sealer last = new Sealer(two.newestOnly(), RANDOM);
         assertThat(last.openText(PLACE, again)).isEqualTo("secret");

@@ -1,7 +1,7 @@
 package dev.covey.runtime.control;
 
 import dev.covey.model.EventSpec;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -54,7 +54,7 @@ public record Situation(
     public Draft event(Draft draft, EventSpec event) {
         String cause = String.join("\n", event.reason(), event.subject(), event.text());
         String id = id(cause);
-        return draft.create(Meta.first(id, id, time), event);
+        return draft.create(ResourceMeta.first(id, id, time), event);
     }
 
     /**

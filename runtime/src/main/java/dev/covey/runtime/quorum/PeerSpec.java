@@ -1,7 +1,7 @@
 package dev.covey.runtime.quorum;
 
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
 import java.util.List;
 
 /**
@@ -10,19 +10,19 @@ import java.util.List;
  * @param node its node id
  * @param addresses its peer addresses in order of preference; up to 8
  */
-public record PeerSpec(String node, List<Endpoint> addresses) {
+public record PeerSpec(String node, List<HostPort> addresses) {
 
     /** Maximum number of addresses: one per link. */
     public static final int MOST_ADDRESSES = 8;
 
     public PeerSpec {
         addresses = List.copyOf(addresses);
-        Check.id("node", node);
-        Check.range("addresses", addresses.size(), 0, MOST_ADDRESSES);
+        FieldChecks.id("node", node);
+        FieldChecks.range("addresses", addresses.size(), 0, MOST_ADDRESSES);
     }
 
     /** A member with one address. */
-    public static PeerSpec of(String node, Endpoint address) {
+    public static PeerSpec of(String node, HostPort address) {
         return new PeerSpec(node, List.of(address));
     }
 }

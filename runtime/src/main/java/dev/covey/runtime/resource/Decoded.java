@@ -2,8 +2,8 @@ package dev.covey.runtime.resource;
 
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.runtime.store.Row;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,11 +16,11 @@ public final class Decoded {
 
     private static final int MOST = 250_000;
 
-    private record Entry(long spec, long status, Resource<Spec, Status> resource) {}
+    private record Entry(long spec, long status, Resource<ResourceSpec, ResourceStatus> resource) {}
 
     private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
 
-    Resource<Spec, Status> read(Key key, Row row, Optional<Row> status) {
+    Resource<ResourceSpec, ResourceStatus> read(Key key, Row row, Optional<Row> status) {
         long statusRevision = status.map(Row::modRevision).orElse(0L);
         Entry entry = entries.get(key);
         if (entry != null
@@ -28,7 +28,7 @@ public final class Decoded {
                 && entry.status() == statusRevision) {
             return entry.resource();
         }
-        Resource<Spec, Status> resource = Resources.decode(key, row, status);
+        Resource<ResourceSpec, ResourceStatus> resource = Resources.decode(key, row, status);
         if (entries.size() >= MOST) {
             entries.clear();
         }

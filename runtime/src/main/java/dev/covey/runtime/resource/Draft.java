@@ -4,13 +4,13 @@ import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Rows;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Condition;
 import dev.covey.runtime.store.Row;
@@ -37,11 +37,11 @@ public final class Draft {
     }
 
     /** Creates a resource; its id and its name must be free. */
-    public Draft create(Meta meta, Spec spec) {
+    public Draft create(ResourceMeta meta, ResourceSpec spec) {
         Kind kind = Kind.of(spec);
         Key key = new Key(kind, meta.id());
         expectAbsent(key.specRow());
-        put(key.specRow(), Rows.spec(meta, spec, Optional.empty()));
+        put(key.specRow(), RowCodec.spec(meta, spec, Optional.empty()));
         if (kind.named()) {
             takeName(kind, meta);
         }
@@ -49,11 +49,11 @@ public final class Draft {
     }
 
     /** Replaces a resource's metadata and spec, provided that it is unchanged since it was read. */
-    public Draft update(Resource<?, ?> old, Meta meta, Spec spec) {
+    public Draft update(Resource<?, ?> old, ResourceMeta meta, ResourceSpec spec) {
         Key key = old.key();
         expect(key.specRow(), old.revision());
         Optional<byte[]> row = view.get(key.specRow()).map(Row::value);
-        put(key.specRow(), Rows.spec(meta, spec, row));
+        put(key.specRow(), RowCodec.spec(meta, spec, row));
         if (key.kind().named() && !old.name().equals(meta.name())) {
             delete(Key.nameRow(key.kind(), old.name()));
             takeName(key.kind(), meta);
@@ -62,7 +62,7 @@ public final class Draft {
     }
 
     /** Replaces the specification and raises the generation. */
-    public Draft update(Resource<?, ?> old, Spec spec) {
+    public Draft update(Resource<?, ?> old, ResourceSpec spec) {
         return update(old, old.meta().next(), spec);
     }
 
@@ -84,9 +84,9 @@ public final class Draft {
     }
 
     /** Writes a status if it differs from what is there; the resource must still exist. */
-    public Draft status(Key key, Status status) {
+    public Draft status(Key key, ResourceStatus status) {
         Optional<Row> row = view.get(key.statusRow());
-        byte[] content = Rows.status(status, row.map(Row::value));
+        byte[] content = RowCodec.status(status, row.map(Row::value));
         if (row.isPresent() && Arrays.equals(row.get().value(), content)) {
             return this;
         }
@@ -97,12 +97,12 @@ public final class Draft {
 
     /** Adds an audit log entry. */
     public Draft audit(String id, Instant at, AuditSpec line) {
-        return create(Meta.first(id, id, at), line);
+        return create(ResourceMeta.first(id, id, at), line);
     }
 
     /** Adds an event. */
     public Draft event(String id, Instant at, EventSpec event) {
-        return create(Meta.first(id, id, at), event);
+        return create(ResourceMeta.first(id, id, at), event);
     }
 
     /** The row must still have this modification revision; 0 for absent. */
@@ -155,7 +155,7 @@ public final class Draft {
         return List.copyOf(changes);
     }
 
-    private void takeName(Kind kind, Meta meta) {
+    private void takeName(Kind kind, ResourceMeta meta) {
         String row = Key.nameRow(kind, meta.name());
         expectAbsent(row);
         put(row, Json.utf8(meta.id()));

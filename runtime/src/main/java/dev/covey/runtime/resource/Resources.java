@@ -7,10 +7,10 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.Rows;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ public final class Resources {
     }
 
     /** The resource with this id, if there is one. */
-    public <S extends Spec, T extends Status> Optional<Resource<S, T>> get(
+    public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> get(
             Type<S, T> type, String id) {
         Key key = new Key(type.kind(), id);
         return view.get(key.specRow())
@@ -55,19 +55,19 @@ public final class Resources {
     }
 
     /** Returns the resource with this id, or throws a not-found problem. */
-    public <S extends Spec, T extends Status> Resource<S, T> need(Type<S, T> type, String id) {
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> need(Type<S, T> type, String id) {
         return get(type, id).orElseThrow(() -> missing(type.kind(), id));
     }
 
     /** The resource with this name, if there is one. */
-    public <S extends Spec, T extends Status> Optional<Resource<S, T>> named(
+    public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> named(
             Type<S, T> type, String name) {
         return view.get(Key.nameRow(type.kind(), name))
                 .flatMap(row -> get(type, new String(row.value(), StandardCharsets.UTF_8)));
     }
 
     /** Returns the resource with this id or name, or throws a not-found problem. */
-    public <S extends Spec, T extends Status> Resource<S, T> find(
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> find(
             Type<S, T> type, String idOrName) {
         return get(type, idOrName)
                 .or(() -> named(type, idOrName))
@@ -80,14 +80,14 @@ public final class Resources {
     }
 
     /** All resources of a kind, ordered by id. */
-    public <S extends Spec, T extends Status> List<Resource<S, T>> list(Type<S, T> type) {
+    public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
         Kind kind = type.kind();
         Map<String, Row> statuses = new HashMap<>();
         view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
         List<Resource<S, T>> all = new ArrayList<>();
         for (Row row : view.list(Key.specPrefix(kind))) {
             Optional<Row> status = Optional.ofNullable(statuses.get(row.id()));
-            Resource<Spec, Status> resource = decoded.read(new Key(kind, row.id()), row, status);
+            Resource<ResourceSpec, ResourceStatus> resource = decoded.read(new Key(kind, row.id()), row, status);
             if (type.spec().isInstance(resource.spec())) {
                 all.add(typed(resource));
             }
@@ -96,8 +96,8 @@ public final class Resources {
     }
 
     @SuppressWarnings("unchecked") // the kind decides both types
-    private static <S extends Spec, T extends Status> Resource<S, T> typed(
-            Resource<Spec, Status> resource) {
+    private static <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> typed(
+            Resource<ResourceSpec, ResourceStatus> resource) {
         return (Resource<S, T>) (Resource<?, ?>) resource;
     }
 
@@ -107,8 +107,8 @@ public final class Resources {
     }
 
     /** Decodes one row pair without a view. */
-    static Resource<Spec, Status> decode(Key key, Row row, Optional<Row> status) {
-        return Rows.read(key.kind(), row.value(), row.modRevision(), status.map(Row::value));
+    static Resource<ResourceSpec, ResourceStatus> decode(Key key, Row row, Optional<Row> status) {
+        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(Row::value));
     }
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */

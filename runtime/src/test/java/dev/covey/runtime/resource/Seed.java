@@ -3,18 +3,18 @@ package dev.covey.runtime.resource;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.MailSettings;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.RouteSpec;
-import dev.covey.model.Sealed;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.store.Outcome;
@@ -44,13 +44,13 @@ public final class Seed {
     }
 
     /** The text that {@link #sealed} hid. */
-    public static String open(Sealed secret) {
+    public static String open(SealedSecret secret) {
         return secret.box().substring(SEALED.length());
     }
 
     /** A text as if it were sealed. */
-    public static Sealed sealed(String text) {
-        return new Sealed(SEALED + text);
+    public static SealedSecret sealed(String text) {
+        return new SealedSecret(SEALED + text);
     }
 
     /** The key pin that a seeded node has. */
@@ -78,22 +78,22 @@ public final class Seed {
     }
 
     /** A node on an address of its own. */
-    public Seed node(String id, Role... roles) {
+    public Seed node(String id, NodeRole... roles) {
         return create(
                 id,
                 new NodeSpec(
                         Set.of(roles),
                         "",
-                        List.of(new Link(0, id + ".example", 0)),
+                        List.of(new NodeLink(0, id + ".example", 0)),
                         id + ".example",
-                        Ports.at(8440),
+                        NodePorts.at(8440),
                         pin(id),
                         NodeSpec.Availability.ACTIVE,
                         1000));
     }
 
     /** Other roles of a node. */
-    public Seed roles(String id, Role... roles) {
+    public Seed roles(String id, NodeRole... roles) {
         return change(Type.NODE, id, spec -> spec.withRoles(Set.of(roles)));
     }
 
@@ -141,12 +141,12 @@ public final class Seed {
     }
 
     /** A resource whose name is its id. */
-    public Seed create(String id, Spec spec) {
-        return commit(new Draft(store.view()).create(Meta.first(id, id, BORN), spec));
+    public Seed create(String id, ResourceSpec spec) {
+        return commit(new Draft(store.view()).create(ResourceMeta.first(id, id, BORN), spec));
     }
 
     /** Changes a specification. */
-    public <S extends Spec, T extends Status> Seed change(
+    public <S extends ResourceSpec, T extends ResourceStatus> Seed change(
             Type<S, T> type, String id, UnaryOperator<S> change) {
         Resource<S, T> old = new Resources(store.view()).need(type, id);
         return commit(new Draft(store.view()).update(old, change.apply(old.spec())));
@@ -158,7 +158,7 @@ public final class Seed {
     }
 
     /** Writes a status, which is a controller's right where one runs. */
-    public Seed status(Kind kind, String id, Status status) {
+    public Seed status(Kind kind, String id, ResourceStatus status) {
         return commit(new Draft(store.view()).status(new Key(kind, id), status));
     }
 

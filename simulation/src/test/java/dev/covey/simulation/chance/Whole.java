@@ -4,7 +4,7 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import dev.covey.model.json.Rows;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Row;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class Whole {
                 check(ids.contains(text(name)), name.key() + " is the name of nothing");
             }
             for (Row spec : store.view().list(Key.specPrefix(kind))) {
-                String name = Rows.read(kind, spec.value(), 0, Optional.empty()).name();
+                String name = RowCodec.read(kind, spec.value(), 0, Optional.empty()).name();
                 boolean its =
                         store.view()
                                 .get(Key.nameRow(kind, name))

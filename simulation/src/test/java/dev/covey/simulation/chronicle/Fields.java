@@ -1,6 +1,6 @@
 package dev.covey.simulation.chronicle;
 
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ public final class Fields {
             if (was.equals(is)) {
                 continue;
             }
-            boolean secret = was instanceof Sealed || field.getName().endsWith("Hash");
+            boolean secret = was instanceof SealedSecret || field.getName().endsWith("Hash");
             changes.add(
                     field.getName() + (secret ? " renewed" : " " + shown(was) + " → " + shown(is)));
         }

@@ -18,13 +18,13 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteStatus;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Rows;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.RowCodec;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.RowChange;
 import java.util.ArrayList;
@@ -76,11 +76,11 @@ public final class RowLines {
         return Optional.empty();
     }
 
-    private static Resource<Spec, Status> spec(Key key, Row row) {
-        return Rows.read(key.kind(), row.value(), row.modRevision(), Optional.empty());
+    private static Resource<ResourceSpec, ResourceStatus> spec(Key key, Row row) {
+        return RowCodec.read(key.kind(), row.value(), row.modRevision(), Optional.empty());
     }
 
-    private void learn(Resource<Spec, Status> resource) {
+    private void learn(Resource<ResourceSpec, ResourceStatus> resource) {
         names.learn(resource.kind(), resource.id(), resource.name());
         if (resource.spec() instanceof UserSpec user) {
             names.learnUser(user.number(), resource.name());
@@ -98,11 +98,11 @@ public final class RowLines {
             }
             return;
         }
-        Resource<Spec, Status> now = spec(key, change.row().get());
+        Resource<ResourceSpec, ResourceStatus> now = spec(key, change.row().get());
         if (now.spec() instanceof EventSpec event) {
             chronicle.say(
                     "event",
-                    Words.of(event.severity())
+                    EnumNames.of(event.severity())
                             + " "
                             + event.reason()
                             + ": "
@@ -126,7 +126,7 @@ public final class RowLines {
             chronicle.say(who(key), "is to be of " + names.of(Kind.IMAGE, member.image()));
             return;
         }
-        Resource<Spec, Status> before = spec(key, previous.get());
+        Resource<ResourceSpec, ResourceStatus> before = spec(key, previous.get());
         List<String> changes = Fields.changed((Record) before.spec(), (Record) now.spec());
         if (!before.name().equals(now.name())) {
             changes.add("name " + before.name() + " → " + now.name());
@@ -148,8 +148,8 @@ public final class RowLines {
         if (change.row().isEmpty()) {
             return;
         }
-        Status now = status(key, change.row().get());
-        Optional<Status> before = change.previous().map(row -> status(key, row));
+        ResourceStatus now = status(key, change.row().get());
+        Optional<ResourceStatus> before = change.previous().map(row -> status(key, row));
         switch (now) {
             case NodeStatus s -> node(key, before.map(NodeStatus.class::cast), s);
             case ClusterStatus s -> cluster(key, before.map(ClusterStatus.class::cast), s);
@@ -166,7 +166,7 @@ public final class RowLines {
         }
     }
 
-    private static Status status(Key key, Row row) {
+    private static ResourceStatus status(Key key, Row row) {
         return Json.read(row.value(), key.kind().statusType());
     }
 
@@ -174,9 +174,9 @@ public final class RowLines {
         if (before.isPresent() && before.get() == now) {
             return;
         }
-        String from = before.map(Words::of).map(word -> word + " → ").orElse("");
+        String from = before.map(EnumNames::of).map(word -> word + " → ").orElse("");
         String because = why.isEmpty() ? "" : " (" + names.in(why) + ")";
-        chronicle.say(who(key), from + Words.of(now) + because);
+        chronicle.say(who(key), from + EnumNames.of(now) + because);
     }
 
     private void node(Key key, Optional<NodeStatus> before, NodeStatus now) {
@@ -194,7 +194,7 @@ public final class RowLines {
     private void cluster(Key key, Optional<ClusterStatus> before, ClusterStatus now) {
         boolean other = before.map(ClusterStatus::why).filter(now.why()::equals).isEmpty();
         if (before.map(ClusterStatus::state).filter(s -> s == now.state()).isPresent() && other) {
-            chronicle.say(who(key), "still " + Words.of(now.state()) + " (" + now.why() + ")");
+            chronicle.say(who(key), "still " + EnumNames.of(now.state()) + " (" + now.why() + ")");
         }
         moved(key, before.map(ClusterStatus::state), now.state(), now.why());
         warned(key, before.map(ClusterStatus::warnings).orElse(List.of()), now.warnings());

@@ -4,7 +4,7 @@ import dev.covey.master.command.Actor;
 import dev.covey.master.command.Asked;
 import dev.covey.master.command.Command;
 import dev.covey.master.command.Done;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.Standing;
@@ -29,7 +29,7 @@ public final class Client {
 
     private static final Duration HOP = Duration.ofMillis(1);
     private static final Duration LONGEST = Duration.ofSeconds(10);
-    private static final Actor ACTOR = new Actor("admin:ada", Permission.ADMIN);
+    private static final Actor ACTOR = new Actor("admin:ada", AccessRole.ADMIN);
 
     /** A master at work. */
     public record Office(NodeProcess process, Master master) {}

@@ -1,5 +1,6 @@
 package dev.covey.simulation.client;
 
+import dev.covey.model.json.EnumNames;
 import dev.covey.master.command.Command;
 import dev.covey.master.command.Done;
 import dev.covey.master.command.access.CreateJoinString;
@@ -9,9 +10,9 @@ import dev.covey.master.command.fleet.JoinNode;
 import dev.covey.master.command.fleet.Joiner;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringSpec.Admission;
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.runtime.ids.Ids;
@@ -46,8 +47,8 @@ final class Joining {
         if (tickets.putIfAbsent(EVERYBODY, new Ticket(EVERYBODY, common)) == null) {
             seed.create(
                     EVERYBODY,
-                    JoinStringSpec.atOnce(
-                            Set.of(Role.values()),
+                    JoinStringSpec.withoutApproval(
+                            Set.of(NodeRole.values()),
                             common.hash(),
                             NodeClock.BEGINNING.plus(VALID),
                             1000,
@@ -97,12 +98,12 @@ final class Joining {
                 ticket(words).secret(), InetAddress.getLoopbackAddress(), roles(words));
     }
 
-    private static Set<Role> roles(Words words) {
-        Role role =
+    private static Set<NodeRole> roles(Words words) {
+        NodeRole role =
                 words.after("as")
-                        .map(word -> dev.covey.model.json.Words.parse("role", word, Role.class))
-                        .orElse(Role.WORKER);
-        return role == Role.OBSERVER ? Set.of(role, Role.MASTER) : Set.of(role);
+                        .map(word -> EnumNames.parse("role", word, NodeRole.class))
+                        .orElse(NodeRole.WORKER);
+        return role == NodeRole.OBSERVER ? Set.of(role, NodeRole.MASTER) : Set.of(role);
     }
 
     private static Joiner joiner(Words words) {
@@ -112,9 +113,9 @@ final class Joining {
                 name,
                 roles(words),
                 "",
-                List.of(new Link(0, name + ".example", 0)),
+                List.of(new NodeLink(0, name + ".example", 0)),
                 name + ".example",
-                Ports.at(Ports.DEFAULT_BASE),
+                NodePorts.at(NodePorts.DEFAULT_BASE),
                 Seed.pin(name));
     }
 }

@@ -27,10 +27,10 @@ import dev.covey.master.command.vpn.UserInput;
 import dev.covey.master.command.work.CancelOperation;
 import dev.covey.master.command.work.RetryOperation;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.RouteSpec;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.Ids;
@@ -48,12 +48,12 @@ public final class Orders {
     private static final Seals SEALS =
             new Seals() {
                 @Override
-                public Sealed seal(String row, String secret) {
+                public SealedSecret seal(String row, String secret) {
                     return Seed.sealed(secret);
                 }
 
                 @Override
-                public String open(String row, Sealed sealed) {
+                public String open(String row, SealedSecret sealed) {
                     return Seed.open(sealed);
                 }
             };
@@ -137,7 +137,7 @@ public final class Orders {
                 new NodeInput(
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(List.of(new Link(0, host, 0))),
+                        Optional.of(List.of(new NodeLink(0, host, 0))),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),

@@ -1,10 +1,10 @@
 package dev.covey.simulation.store;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Type;
 import dev.covey.runtime.quorum.Seat;
 import dev.covey.runtime.resource.Decoded;
@@ -160,13 +160,13 @@ public final class Group {
     }
 
     /** Where the others look for a member: at the links in the newest copy of the database. */
-    List<Endpoint> addresses(String member) {
+    List<HostPort> addresses(String member) {
         String newest = Collections.max(seats.keySet(), Comparator.comparingLong(this::position));
-        int port = Ports.at(Ports.DEFAULT_BASE).raft();
+        int port = NodePorts.at(NodePorts.DEFAULT_BASE).raft();
         return new Resources(cluster.store(newest).view(), decoded)
                 .get(Type.NODE, member)
                 .map(node -> node.spec().peerAddresses())
-                .orElse(List.of(new Endpoint(member + ".example", port)));
+                .orElse(List.of(new HostPort(member + ".example", port)));
     }
 
     /** Seats a member again, or for the first time. */

@@ -1,5 +1,6 @@
 package dev.covey.simulation.story;
 
+import dev.covey.model.json.EnumNames;
 import dev.covey.master.api.read.Reading;
 import dev.covey.master.rows.Counter;
 import dev.covey.model.Resource;
@@ -119,7 +120,7 @@ final class Asking {
                         ? "stale for %d seconds".formatted(reading.staleSeconds().getAsLong())
                         : "up to date";
         String state =
-                user.status().map(s -> dev.covey.model.json.Words.of(s.state())).orElse("new");
+                user.status().map(s -> EnumNames.of(s.state())).orElse("new");
         simulation
                 .chronicle()
                 .say(

@@ -1,5 +1,6 @@
 package dev.covey.simulation.story;
 
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.json.Json;
@@ -126,7 +127,7 @@ public final class Story {
     }
 
     private static InstanceClass kind(Words line) {
-        return dev.covey.model.json.Words.parse(
+        return EnumNames.parse(
                 "class", line.after("class").orElseThrow(), InstanceClass.class);
     }
 

@@ -23,9 +23,9 @@ import dev.covey.agent.session.Talk;
 import dev.covey.agent.time.ClusterTime;
 import dev.covey.agent.worker.Worker;
 import dev.covey.master.reign.Drive;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.task.Loop;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.time.NodeProcess;
@@ -71,7 +71,7 @@ public final class Agent {
             NodeProcess process,
             Dialer dialer,
             Chronicle chronicle,
-            Set<Role> roles,
+            Set<NodeRole> roles,
             Office office,
             Runnable end) {
         this.body = body;
@@ -101,12 +101,12 @@ public final class Agent {
                         time,
                         permits,
                         Optional.empty());
-        this.session = new Session(dialer, book(roles.contains(Role.MASTER)), parts, this::removed);
+        this.session = new Session(dialer, book(roles.contains(NodeRole.MASTER)), parts, this::removed);
         DesiredLog log = open(place -> new DesiredLog(place, desired), "desired");
         Drive.Driven talking = process.start("session", watched(session));
         session.onWork(talking::wake);
         report.onChange(talking::wake);
-        if (roles.contains(Role.WORKER)) {
+        if (roles.contains(NodeRole.WORKER)) {
             Worker works = new Worker(desired, log, body.core(), time, report);
             Drive.Driven working = process.start("worker", works);
             desired.onChange(working::wake);
@@ -157,7 +157,7 @@ public final class Agent {
         Optional<MasterBook.Own> own =
                 master
                         ? Optional.of(
-                                new MasterBook.Own(body.machine(), new Endpoint("127.0.0.1", 8444)))
+                                new MasterBook.Own(body.machine(), new HostPort("127.0.0.1", 8444)))
                         : Optional.empty();
         return new MasterBook(body.disk().shelf("masters"), body.papers(), own);
     }

@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.tls.Tls;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.store.proto.MemberStatus;
@@ -68,7 +68,7 @@ final class PeerConnection implements Closeable {
         return new PeerConnection(socket, tls, false);
     }
 
-    static PeerConnection dial(String node, Endpoint address, SSLContext tls, Duration timeout)
+    static PeerConnection dial(String node, HostPort address, SSLContext tls, Duration timeout)
             throws IOException {
         Socket socket = new Socket();
         try {

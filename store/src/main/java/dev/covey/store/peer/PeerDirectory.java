@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -12,10 +12,10 @@ public interface PeerDirectory {
     SSLContext tls();
 
     /** Returns where a node listens according to this member's rows, best address first. */
-    List<Endpoint> addresses(String node);
+    List<HostPort> addresses(String node);
 
     /** Returns a local port that carries connections to a node over several links, if any. */
-    Optional<Endpoint> proxy(String node);
+    Optional<HostPort> proxy(String node);
 
     /** Returns whether a node was removed and must lose the connections that it has. */
     boolean isRemoved(String node);

@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.task.Loop;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -57,7 +57,7 @@ final class PeerLink implements AutoCloseable {
 
     private record Pooled(PeerConnection connection, long since) {}
 
-    private record Session(PeerConnection connection, Endpoint address, List<Endpoint> choices) {}
+    private record Session(PeerConnection connection, HostPort address, List<HostPort> choices) {}
 
     PeerLink(
             String node,
@@ -129,7 +129,7 @@ final class PeerLink implements AutoCloseable {
 
     /** Keeps a session until it fails, or until a changed address answers. */
     private Session connect(@Nullable Session old) throws IOException {
-        List<Endpoint> choices = network.addresses(node);
+        List<HostPort> choices = network.addresses(node);
         if (old != null && old.choices().equals(choices)) {
             return old;
         }
@@ -151,9 +151,9 @@ final class PeerLink implements AutoCloseable {
         return next;
     }
 
-    private Session dial(List<Endpoint> choices) throws IOException {
+    private Session dial(List<HostPort> choices) throws IOException {
         IOException failure = new IOException("it has no known address");
-        for (Endpoint address : choices) {
+        for (HostPort address : choices) {
             try {
                 return new Session(
                         network.dial(node, address, PeerConnection.STATUS), address, choices);

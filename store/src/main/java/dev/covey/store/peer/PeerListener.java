@@ -1,6 +1,6 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.task.Tasks;
@@ -31,7 +31,7 @@ final class PeerListener implements Closeable {
     private final ServerSocket server;
     private final Tasks tasks;
 
-    PeerListener(Endpoint address, Tasks tasks, Clock clock) throws IOException {
+    PeerListener(HostPort address, Tasks tasks, Clock clock) throws IOException {
         this.tasks = tasks;
         this.rate = RateLimiter.forConnections(clock);
         this.server = new ServerSocket(address.port(), 128, InetAddress.getByName(address.host()));

@@ -1,7 +1,7 @@
 package dev.covey.store.peer;
 
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -72,7 +72,7 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** Starts to answer other members. */
-    public void listen(Endpoint address) throws IOException {
+    public void listen(HostPort address) throws IOException {
         PeerListener bound = new PeerListener(address, tasks, clock);
         listener = bound;
         bound.start(directory.tls(), this::serve);
@@ -161,11 +161,11 @@ public final class PeerNetwork implements AutoCloseable {
         return link != null && link.isOpen();
     }
 
-    List<Endpoint> addresses(String node) {
-        Stream<Endpoint> reported =
+    List<HostPort> addresses(String node) {
+        Stream<HostPort> reported =
                 newerReport().map(status -> status.getMembersMap().get(node)).stream()
                         .flatMap(entry -> entry.getAddressesList().stream())
-                        .map(text -> Endpoint.parse("address", text, 0));
+                        .map(text -> HostPort.parse("address", text, 0));
         return Stream.of(
                         directory.proxy(node).stream(),
                         reported,
@@ -183,7 +183,7 @@ public final class PeerNetwork implements AutoCloseable {
                         (node, entry) -> {
                             List<String> addresses =
                                     directory.addresses(node).stream()
-                                            .map(Endpoint::toString)
+                                            .map(HostPort::toString)
                                             .toList();
                             report.putMembers(
                                     node, entry.toBuilder().addAllAddresses(addresses).build());
@@ -218,7 +218,7 @@ public final class PeerNetwork implements AutoCloseable {
             throw new IOException("it holds another database, from before or after a recovery");
         }
         // Node ids become file names.
-        status.getMembersMap().keySet().forEach(member -> Check.id("member", member));
+        status.getMembersMap().keySet().forEach(member -> FieldChecks.id("member", member));
         reports.put(node, new Report(status, clock.nanos()));
     }
 
@@ -238,7 +238,7 @@ public final class PeerNetwork implements AutoCloseable {
         return Duration.ofMillis(owner.status().getElectionTimeoutMillis());
     }
 
-    PeerConnection dial(String node, Endpoint address, int kind) throws IOException {
+    PeerConnection dial(String node, HostPort address, int kind) throws IOException {
         PeerConnection connection = PeerConnection.dial(node, address, directory.tls(), timeout());
         connection.out.write(kind);
         return connection;

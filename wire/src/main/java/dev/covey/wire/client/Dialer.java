@@ -1,6 +1,6 @@
 package dev.covey.wire.client;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 
 /** Opens an agent's connections to masters. Non-blocking and thread-safe. */
 @FunctionalInterface
@@ -12,5 +12,5 @@ public interface Dialer {
      *
      * @param master the node id that the master's certificate must have
      */
-    Line dial(String master, Endpoint address, Listener listener);
+    Line dial(String master, HostPort address, Listener listener);
 }

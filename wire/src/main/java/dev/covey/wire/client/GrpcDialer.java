@@ -1,6 +1,6 @@
 package dev.covey.wire.client;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.wire.frames.Frames;
 import dev.covey.wire.frames.GrpcPath;
 import dev.covey.wire.link.Carrier;
@@ -59,20 +59,20 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
     }
 
     @Override
-    public Line dial(String master, Endpoint address, Listener listener) {
+    public Line dial(String master, HostPort address, Listener listener) {
         ManagedChannel channel = channel(master, address);
         Incoming incoming = new Incoming(channel, listener);
         return new GrpcLine(channel, AgentsGrpc.newStub(channel).session(incoming));
     }
 
     @Override
-    public Path dial(String node, Endpoint address, Path.Hearer hearer) {
+    public Path dial(String node, HostPort address, Path.Hearer hearer) {
         ManagedChannel channel = channel(node, address);
         Frames frames = new Frames(hearer, channel::shutdownNow);
         return new GrpcPath(LinksGrpc.newStub(channel).path(frames), channel::shutdownNow);
     }
 
-    private ManagedChannel channel(String master, Endpoint address) {
+    private ManagedChannel channel(String master, HostPort address) {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
                 .overrideAuthority(master)
                 .sslContext(sslContext())

@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.wire.v1.Frame;
 import dev.covey.wire.v1.Hello;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class Carrier implements AutoCloseable {
     @FunctionalInterface
     public interface Dialer {
         /** Starts connecting to an address, where the peer must authenticate as {@code node}. */
-        Path dial(String node, Endpoint address, Path.Hearer hearer);
+        Path dial(String node, HostPort address, Path.Hearer hearer);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Carrier implements AutoCloseable {
     }
 
     /** Sets the addresses of the node's links, best first. Connections survive the change. */
-    public synchronized void follow(List<Endpoint> addresses) {
+    public synchronized void follow(List<HostPort> addresses) {
         List<Way> before = ways;
         ways =
                 addresses.stream()
@@ -152,7 +152,7 @@ public final class Carrier implements AutoCloseable {
     }
 
     /** Returns the loopback address that forwards to a service of the node. */
-    public synchronized Endpoint at(Door door) throws IOException {
+    public synchronized HostPort at(Door door) throws IOException {
         LocalDoor open = doors.get(door);
         if (open == null) {
             open = LocalDoor.open(socket -> take(socket, door), means.threads);

@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.wire.v1.Frame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,7 +24,7 @@ public final class LinkHost {
     private static final int LONGEST = 64;
     private static final int CONNECT_MILLIS = (int) Duration.ofSeconds(2).toMillis();
 
-    private final Map<Door, Endpoint> doors;
+    private final Map<Door, HostPort> doors;
     private final Executor threads;
     private final String process;
     private final Map<Caller, Taken> callers = new ConcurrentHashMap<>();
@@ -41,7 +41,7 @@ public final class LinkHost {
      * @param threads each connection blocks two for its lifetime
      * @param process a random id of this process
      */
-    public LinkHost(Map<Door, Endpoint> doors, Executor threads, String process) {
+    public LinkHost(Map<Door, HostPort> doors, Executor threads, String process) {
         this.doors = Map.copyOf(doors);
         this.threads = threads;
         this.process = process;
@@ -63,7 +63,7 @@ public final class LinkHost {
     }
 
     private void lead(Flow flow, Bundle bundle) {
-        Endpoint address = Door.of(flow.door()).map(doors::get).orElse(null);
+        HostPort address = Door.of(flow.door()).map(doors::get).orElse(null);
         Socket socket = new Socket();
         try {
             if (address == null) {

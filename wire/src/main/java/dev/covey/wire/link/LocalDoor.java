@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,8 +44,8 @@ record LocalDoor(ServerSocket socket) implements AutoCloseable {
         }
     }
 
-    Endpoint address() {
-        return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
+    HostPort address() {
+        return new HostPort(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
     }
 
     @Override

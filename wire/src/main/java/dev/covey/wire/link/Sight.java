@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.time.Duration;
 
 /**
@@ -12,4 +12,4 @@ import java.time.Duration;
  * @param late the share of about the last hundred heartbeats that were answered late or never, 0-1
  */
 public record Sight(
-        Endpoint address, boolean well, boolean carries, Duration roundTrip, double late) {}
+        HostPort address, boolean well, boolean carries, Duration roundTrip, double late) {}

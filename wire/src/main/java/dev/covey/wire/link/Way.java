@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.wire.v1.Beat;
 import dev.covey.wire.v1.Frame;
 import java.time.Duration;
@@ -20,7 +20,7 @@ final class Way {
     /** The delay between attempts. */
     private static final long AGAIN = Duration.ofSeconds(1).toNanos();
 
-    private final Endpoint address;
+    private final HostPort address;
     private final Supplier<Duration> least;
     private @Nullable Path path;
     private Pulse pulse;
@@ -29,13 +29,13 @@ final class Way {
     private long dialled;
     private long wellSince;
 
-    Way(Endpoint address, Supplier<Duration> least) {
+    Way(HostPort address, Supplier<Duration> least) {
         this.address = address;
         this.least = least;
         this.pulse = new Pulse(least);
     }
 
-    Endpoint address() {
+    HostPort address() {
         return address;
     }
 

@@ -2,7 +2,7 @@ package dev.covey.wire.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class CarrierTest {
 
-    private static final Endpoint BEST = new Endpoint("10.0.0.1", 1);
-    private static final Endpoint OTHER = new Endpoint("10.0.1.1", 1);
+    private static final HostPort BEST = new HostPort("10.0.0.1", 1);
+    private static final HostPort OTHER = new HostPort("10.0.1.1", 1);
     private static final int MUCH = 20 << 20;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -61,7 +61,7 @@ final class CarrierTest {
     }
 
     private LinkHost host(String name) {
-        var at = new Endpoint("127.0.0.1", server.getLocalPort());
+        var at = new HostPort("127.0.0.1", server.getLocalPort());
         return new LinkHost(Map.of(Door.AGENTS, at), threads, name);
     }
 
@@ -85,11 +85,11 @@ final class CarrierTest {
     }
 
     private Socket dial(Door door) throws IOException {
-        Endpoint at = carrier.at(door);
+        HostPort at = carrier.at(door);
         return new Socket(at.host(), at.port());
     }
 
-    private boolean carries(Endpoint link) {
+    private boolean carries(HostPort link) {
         return carrier.sights().stream().anyMatch(s -> s.carries() && s.address().equals(link));
     }
 

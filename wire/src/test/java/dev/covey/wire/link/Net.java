@@ -1,6 +1,6 @@
 package dev.covey.wire.link;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.wire.v1.Frame;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Net implements Carrier.Dialer, AutoCloseable {
 
     private final AtomicReference<LinkHost> host;
-    private final Map<Endpoint, Boolean> silent = new ConcurrentHashMap<>();
+    private final Map<HostPort, Boolean> silent = new ConcurrentHashMap<>();
     private final List<Cable> cables = new CopyOnWriteArrayList<>();
 
     Net(LinkHost host) {
@@ -22,11 +22,11 @@ final class Net implements Carrier.Dialer, AutoCloseable {
     }
 
     /** What goes over a link is lost from now on, and nobody is told. */
-    void silence(Endpoint link) {
+    void silence(HostPort link) {
         silent.put(link, true);
     }
 
-    void heal(Endpoint link) {
+    void heal(HostPort link) {
         silent.remove(link);
     }
 
@@ -41,7 +41,7 @@ final class Net implements Carrier.Dialer, AutoCloseable {
     }
 
     @Override
-    public Path dial(String node, Endpoint address, Path.Hearer hearer) {
+    public Path dial(String node, HostPort address, Path.Hearer hearer) {
         Cable cable = new Cable(address, hearer);
         cables.add(cable);
         return cable.near;
@@ -56,9 +56,9 @@ final class Net implements Carrier.Dialer, AutoCloseable {
     private final class Cable {
         private final End near;
         private final End far;
-        private final Endpoint link;
+        private final HostPort link;
 
-        Cable(Endpoint link, Path.Hearer dialling) {
+        Cable(HostPort link, Path.Hearer dialling) {
             this.link = link;
             far = new End(dialling);
             near = new End(host.get().opened("dialler", far));

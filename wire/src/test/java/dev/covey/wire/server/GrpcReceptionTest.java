@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.Randomness;
 import dev.covey.pki.ca.Authority;
 import dev.covey.pki.ca.CertificateOrder;
@@ -137,7 +137,7 @@ class GrpcReceptionTest {
     private dev.covey.wire.client.Line dial(String node) {
         return dialer.dial(
                 node,
-                new Endpoint("127.0.0.1", server.port()),
+                new HostPort("127.0.0.1", server.port()),
                 new dev.covey.wire.client.Listener() {
                     @Override
                     public void heard(FromMaster message) {

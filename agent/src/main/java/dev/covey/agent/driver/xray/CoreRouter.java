@@ -4,7 +4,7 @@ import dev.covey.agent.driver.DriverException;
 import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.EgressPolicy;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,7 @@ final class CoreRouter {
         return relay;
     }
 
-    private MasqueradeRelay relayTo(CoreApi api, Endpoint site) throws DriverException {
+    private MasqueradeRelay relayTo(CoreApi api, HostPort site) throws DriverException {
         for (MasqueradeRelay relay : relays(api.tags())) {
             if (relay.site().equals(site)) {
                 return relay;

@@ -1,7 +1,7 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.host.Flow;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.Tasks;
@@ -169,10 +169,10 @@ final class EventSocket implements AutoCloseable {
 
     // Only literal addresses: nothing is looked up.
     private static InetSocketAddress address(String text) throws IOException {
-        Endpoint endpoint = Endpoint.parse("address", text, 0);
-        if (!endpoint.host().matches("[0-9a-fA-F.:]+")) {
+        HostPort port = HostPort.parse("address", text, 0);
+        if (!port.host().matches("[0-9a-fA-F.:]+")) {
             throw new IOException("not an IP address");
         }
-        return new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
+        return new InetSocketAddress(InetAddress.getByName(port.host()), port.port());
     }
 }

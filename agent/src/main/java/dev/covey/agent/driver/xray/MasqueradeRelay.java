@@ -1,7 +1,7 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.x509.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
  * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever
  * a stranger sends; the relay lets routing check the TLS server name first.
  */
-record MasqueradeRelay(int port, Endpoint site) {
+record MasqueradeRelay(int port, HostPort site) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern TAG = Pattern.compile("relay/(\\d{1,5})/(.+)");
 
-    static MasqueradeRelay onFreePort(Endpoint site) throws DriverException {
+    static MasqueradeRelay onFreePort(HostPort site) throws DriverException {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral(LOOPBACK))) {
             return new MasqueradeRelay(probe.getLocalPort(), site);
         } catch (IOException e) {
@@ -35,7 +35,7 @@ record MasqueradeRelay(int port, Endpoint site) {
                 ? Optional.of(
                         new MasqueradeRelay(
                                 Integer.parseInt(parts.group(1)),
-                                Endpoint.parse("site", parts.group(2), 443)))
+                                HostPort.parse("site", parts.group(2), 443)))
                 : Optional.empty();
     }
 

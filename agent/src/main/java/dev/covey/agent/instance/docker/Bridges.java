@@ -14,7 +14,7 @@ import dev.covey.agent.network.Bridge;
 import dev.covey.agent.network.Gateway;
 import dev.covey.agent.network.Names;
 import dev.covey.agent.network.Programs;
-import dev.covey.model.Subnet;
+import dev.covey.model.PrivateSubnet;
 import dev.covey.wire.v1.SeatItem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ record Bridges(String node, Names names, Programs programs) {
                 docker.listNetworksCmd().withNameFilter(name).exec().stream()
                         .anyMatch(network -> network.getName().equals(name));
         if (!there) {
-            Subnet range = Subnet.parse(seat.getRange());
+            PrivateSubnet range = PrivateSubnet.parse(seat.getRange());
             docker.createNetworkCmd()
                     .withName(name)
                     .withDriver("bridge")

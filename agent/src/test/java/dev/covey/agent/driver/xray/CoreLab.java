@@ -9,7 +9,7 @@ import dev.covey.agent.driver.Reading;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.egress.EgressPolicy;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.pki.join.Cidr;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
@@ -78,7 +78,7 @@ abstract class CoreLab {
                 id,
                 "vlessReality",
                 port,
-                new Endpoint("localhost", lab.site().port()),
+                new HostPort("localhost", lab.site().port()),
                 false,
                 keys.privateKey(),
                 List.of("ab12", "00ff"),

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.VpnDriver;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
@@ -47,7 +47,7 @@ final class SharedAddressTest {
                             "a",
                             "vlessReality",
                             RealCore.freePort(),
-                            new Endpoint("localhost", site.port()),
+                            new HostPort("localhost", site.port()),
                             false,
                             keys.privateKey(),
                             List.of("ab12"),

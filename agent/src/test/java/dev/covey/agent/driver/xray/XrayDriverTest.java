@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -181,7 +181,7 @@ final class XrayDriverTest extends CoreLab {
                         "a",
                         named.protocol(),
                         named.port(),
-                        new Endpoint("127.0.0.1", lab.site().port()),
+                        new HostPort("127.0.0.1", lab.site().port()),
                         false,
                         named.privateKey(),
                         named.shortIds(),

@@ -1,7 +1,7 @@
 package dev.covey.master.api.auth;
 
 import dev.covey.master.command.Actor;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import java.util.Optional;
 
 /**
@@ -23,6 +23,6 @@ public record Caller(Actor actor, Optional<Session> session, boolean forwarded) 
 
     /** Returns whether the caller has the admin role. */
     public boolean isAdmin() {
-        return actor.permission() == Permission.ADMIN;
+        return actor.permission() == AccessRole.ADMIN;
     }
 }

@@ -6,7 +6,7 @@ import dev.covey.master.command.Actor;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -47,7 +47,7 @@ public final class Forwarded {
     public static String header(Actor actor) {
         return URLEncoder.encode(actor.name(), StandardCharsets.UTF_8)
                 + ";role="
-                + (actor.permission() == Permission.ADMIN ? "admin" : "viewer");
+                + (actor.permission() == AccessRole.ADMIN ? "admin" : "viewer");
     }
 
     /** Returns the forwarded actor. Rejects the header without a master's certificate. */
@@ -64,7 +64,7 @@ public final class Forwarded {
         }
         String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
         return Optional.of(
-                new Actor(name, role.equals("admin") ? Permission.ADMIN : Permission.VIEWER));
+                new Actor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
     }
 
     /** Returns the original client's address. */

@@ -2,7 +2,7 @@ package dev.covey.master.api.auth;
 
 import dev.covey.master.api.http.Request;
 import dev.covey.master.command.Actor;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.pki.Digest;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record LocalRoot(String token, String node, InetAddress listen) {
     Optional<Actor> recognise(Request request, String given) {
         InetAddress from = request.peer().address();
         return Digest.same(token, given) && (from.isLoopbackAddress() || from.equals(listen))
-                ? Optional.of(new Actor("root@" + node, Permission.ADMIN))
+                ? Optional.of(new Actor("root@" + node, AccessRole.ADMIN))
                 : Optional.empty();
     }
 

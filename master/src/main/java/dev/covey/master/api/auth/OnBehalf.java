@@ -3,9 +3,9 @@ package dev.covey.master.api.auth;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.command.Actor;
-import dev.covey.model.Check;
-import dev.covey.model.Permission;
-import dev.covey.model.json.Words;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.AccessRole;
+import dev.covey.model.json.EnumNames;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -35,20 +35,20 @@ public final class OnBehalf {
     static Actor of(Request request, Actor actor) {
         boolean less =
                 request.header(ROLE)
-                        .map(word -> Words.parse(ROLE, word, Permission.class))
-                        .filter(role -> role == Permission.VIEWER)
+                        .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
+                        .filter(role -> role == AccessRole.VIEWER)
                         .isPresent();
         String name =
                 request.header(WHO)
                         .map(who -> actor.name() + " for " + decoded(who))
                         .orElse(actor.name());
-        return new Actor(name, less ? Permission.VIEWER : actor.permission());
+        return new Actor(name, less ? AccessRole.VIEWER : actor.permission());
     }
 
     private static String decoded(String who) {
         try {
             String name = URLDecoder.decode(who, StandardCharsets.UTF_8);
-            Check.text(WHO, name, 1, LONGEST);
+            FieldChecks.text(WHO, name, 1, LONGEST);
             return name;
         } catch (IllegalArgumentException e) {
             throw Refusals.malformed(

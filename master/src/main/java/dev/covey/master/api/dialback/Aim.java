@@ -1,8 +1,8 @@
 package dev.covey.master.api.dialback;
 
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,21 +12,21 @@ import java.util.stream.Stream;
  *
  * @param use what the port is for: {@code https}, {@code agents} or {@code raft}
  */
-public record Aim(Link link, String use, int port) {
+public record Aim(NodeLink link, String use, int port) {
 
     /** Returns the targets that a node with these roles must expose; none for a worker. */
-    public static List<Aim> at(Set<Role> roles, List<Link> links, Ports ports) {
+    public static List<Aim> at(Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
         return links.stream().flatMap(link -> at(roles, link, ports)).toList();
     }
 
-    private static Stream<Aim> at(Set<Role> roles, Link link, Ports ports) {
+    private static Stream<Aim> at(Set<NodeRole> roles, NodeLink link, NodePorts ports) {
         Aim raft = new Aim(link, "raft", ports.raft());
-        if (roles.contains(Role.MASTER)) {
+        if (roles.contains(NodeRole.MASTER)) {
             return Stream.of(
                     new Aim(link, "https", ports.https()),
                     new Aim(link, "agents", ports.agents()),
                     raft);
         }
-        return roles.contains(Role.WITNESS) ? Stream.of(raft) : Stream.of();
+        return roles.contains(NodeRole.WITNESS) ? Stream.of(raft) : Stream.of();
     }
 }

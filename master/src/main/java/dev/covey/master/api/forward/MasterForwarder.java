@@ -6,7 +6,7 @@ import dev.covey.master.api.door.Forwarder;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.api.read.Reader;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -88,7 +88,7 @@ public final class MasterForwarder implements Forwarder {
     @FunctionalInterface
     public interface Ways {
         /** Where to dial a master whose API has this address. */
-        Endpoint to(String master, Endpoint own);
+        HostPort to(String master, HostPort own);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class MasterForwarder implements Forwarder {
 
     @Override
     public Optional<Response> forward(Call call) {
-        Optional<Endpoint> active = active();
+        Optional<HostPort> active = active();
         if (active.isEmpty()) {
             LOG.debug("no active master is known: {}", leadership.standing());
             return Optional.empty();
@@ -189,7 +189,7 @@ public final class MasterForwarder implements Forwarder {
         throw new ProblemException(new Problem.Unknown(call.requestId()));
     }
 
-    private Optional<Endpoint> active() {
+    private Optional<HostPort> active() {
         return leadership
                 .standing()
                 .leader()
@@ -198,11 +198,11 @@ public final class MasterForwarder implements Forwarder {
                 .map(node -> ways.to(node.id(), address(node.spec())));
     }
 
-    private static Endpoint address(NodeSpec node) {
-        return new Endpoint(node.address(), node.ports().https());
+    private static HostPort address(NodeSpec node) {
+        return new HostPort(node.address(), node.ports().https());
     }
 
-    private static HttpRequest request(Call call, Endpoint to) throws UnknownHostException {
+    private static HttpRequest request(Call call, HostPort to) throws UnknownHostException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri(call, to))
                         .timeout(FIRST_BYTE)
@@ -222,9 +222,9 @@ public final class MasterForwarder implements Forwarder {
     }
 
     /** Uses the IP address, because a host name would override the cluster's SNI name. */
-    private static URI uri(Call call, Endpoint to) throws UnknownHostException {
+    private static URI uri(Call call, HostPort to) throws UnknownHostException {
         InetAddress address = InetAddress.getByName(to.host());
-        String host = new Endpoint(address.getHostAddress(), to.port()).toString();
+        String host = new HostPort(address.getHostAddress(), to.port()).toString();
         String query = call.request().target().rawQuery();
         return URI.create(
                 "https://"

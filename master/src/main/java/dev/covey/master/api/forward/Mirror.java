@@ -12,7 +12,7 @@ import dev.covey.master.api.http.Target;
 import dev.covey.master.command.Actor;
 import dev.covey.master.telemetry.NodeFigures;
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
@@ -88,7 +88,7 @@ public final class Mirror {
                         name -> Optional.empty(),
                         InputStream::nullInputStream,
                         new Peer(InetAddress.getLoopbackAddress(), List.of()));
-        Caller caller = new Caller(new Actor("master", Permission.VIEWER), Optional.empty(), false);
+        Caller caller = new Caller(new Actor("master", AccessRole.VIEWER), Optional.empty(), false);
         return new Call(request, Map.of(), Optional.of(caller), ids.id());
     }
 

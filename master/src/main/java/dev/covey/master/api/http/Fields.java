@@ -1,6 +1,6 @@
 package dev.covey.master.api.http;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.time.DateTimeException;
@@ -62,7 +62,7 @@ final class Fields {
         return number(name)
                 .map(
                         v -> {
-                            Check.range(prefix + name, v, least, most);
+                            FieldChecks.range(prefix + name, v, least, most);
                             return v.intValue();
                         });
     }
@@ -152,7 +152,7 @@ final class Fields {
 
     private void bounded(String name, JsonNode list) {
         checked(list, list.isArray(), name, "a list");
-        Check.most(prefix + name, list.size(), MOST_ITEMS);
+        FieldChecks.maxCount(prefix + name, list.size(), MOST_ITEMS);
     }
 
     private ObjectNode object(String name, JsonNode value) {

@@ -28,7 +28,7 @@ public final class Problems {
                     Problem.Malformed _,
                     Problem.NotFound _,
                     Problem.AlreadyExists _,
-                    Problem.Moved _,
+                    Problem.RevisionMismatch _,
                     Problem.Conflict _,
                     Problem.Forbidden _,
                     Problem.Locked _,
@@ -58,7 +58,7 @@ public final class Problems {
             case Problem.Forbidden _ -> 403;
             case Problem.NotFound _ -> 404;
             case Problem.AlreadyExists _, Problem.Conflict _ -> 409;
-            case Problem.Moved _ -> 412;
+            case Problem.RevisionMismatch _ -> 412;
             case Problem.Locked _ -> 423;
             case Problem.LimitReached limit -> limit.code().equals("quota") ? 507 : 429;
             case Problem.Failed _ -> 502;
@@ -85,7 +85,7 @@ public final class Problems {
                     details.put("kind", kind.word()).put("name", name);
             case Problem.AlreadyExists(var kind, String name) ->
                     details.put("kind", kind.word()).put("name", name);
-            case Problem.Moved(var key, long expected, long found) ->
+            case Problem.RevisionMismatch(var key, long expected, long found) ->
                     details.put("resource", key.toString())
                             .put("expectedRevision", expected)
                             .put("revision", found);

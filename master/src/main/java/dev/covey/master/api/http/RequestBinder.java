@@ -3,7 +3,7 @@ package dev.covey.master.api.http;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.ProblemException;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -89,7 +89,7 @@ public final class RequestBinder {
         }
         if (raw.isEnum()) {
             return fields.optionalText(name)
-                    .<Object>map(word -> Words.parse(name, word, raw.asSubclass(Enum.class)));
+                    .<Object>map(word -> EnumNames.parse(name, word, raw.asSubclass(Enum.class)));
         }
         return switch (raw.getSimpleName()) {
             case "String" -> fields.optionalText(name);

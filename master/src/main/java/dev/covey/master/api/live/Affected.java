@@ -8,11 +8,11 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
-import dev.covey.model.json.Rows;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.RowChange;
@@ -147,8 +147,8 @@ final class Affected {
         return resource(kind, row).spec();
     }
 
-    private static Resource<Spec, Status> resource(Kind kind, Row row) {
-        return Rows.read(kind, row.value(), row.modRevision(), Optional.empty());
+    private static Resource<ResourceSpec, ResourceStatus> resource(Kind kind, Row row) {
+        return RowCodec.read(kind, row.value(), row.modRevision(), Optional.empty());
     }
 
     /** Returns the key of the resource that a spec or status row belongs to. */

@@ -3,8 +3,8 @@ package dev.covey.master.api.live;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class Kinds {
     private Kinds() {}
 
     /** Returns the type descriptor of a kind. */
-    public static Type<? extends Spec, ? extends Status> type(Kind kind) {
+    public static Type<? extends ResourceSpec, ? extends ResourceStatus> type(Kind kind) {
         return switch (kind) {
             case CLUSTER -> Type.CLUSTER;
             case NODE -> Type.NODE;
@@ -43,13 +43,13 @@ public final class Kinds {
     }
 
     /** Returns all resources of a kind, ordered by id. */
-    public static List<? extends Resource<? extends Spec, ? extends Status>> all(
+    public static List<? extends Resource<? extends ResourceSpec, ? extends ResourceStatus>> all(
             Resources resources, Kind kind) {
         return resources.list(type(kind));
     }
 
     /** One resource, if it exists. */
-    public static Optional<? extends Resource<? extends Spec, ? extends Status>> one(
+    public static Optional<? extends Resource<? extends ResourceSpec, ? extends ResourceStatus>> one(
             Resources resources, Key key) {
         return resources.get(type(key.kind()), key.id());
     }

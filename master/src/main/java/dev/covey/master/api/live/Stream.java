@@ -12,7 +12,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.quorum.Member;
@@ -186,7 +186,7 @@ final class Stream {
         }
         for (var node : resources.list(Type.NODE)) {
             if (options.kinds().contains(Kind.NODE)
-                    && !node.spec().roles().equals(Set.of(Role.WORKER))) {
+                    && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
                 sse.send(name(Kind.NODE, "put"), revision, views.of(node));
             }
         }

@@ -19,7 +19,7 @@ import dev.covey.master.command.access.DeleteAdmin;
 import dev.covey.master.command.access.DeleteToken;
 import dev.covey.master.command.access.SetPassword;
 import dev.covey.model.Kind;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordRule;
 import dev.covey.runtime.ids.Ids;
@@ -148,7 +148,7 @@ public final class AccountEndpoints {
     private Response createAdmin(Call call) {
         var body = call.body(CreateAdminRequest.class);
         String name = body.name();
-        Permission role = body.role().orElse(Permission.ADMIN);
+        AccessRole role = body.role().orElse(AccessRole.ADMIN);
         Optional<String> chosen = body.password();
         String password = chosen.orElseGet(() -> PasswordRule.make(ids::secret));
         CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
@@ -178,12 +178,12 @@ public final class AccountEndpoints {
         var body = call.body(CreateTokenRequest.class);
         CreateToken create =
                 new CreateToken(
-                        body.name(), body.role().orElse(Permission.VIEWER), body.expiresAt());
+                        body.name(), body.role().orElse(AccessRole.VIEWER), body.expiresAt());
         return desk.make(call, create, "token");
     }
 
     /** The request to create one admin. */
-    record CreateAdminRequest(String name, Optional<Permission> role, Optional<String> password) {
+    record CreateAdminRequest(String name, Optional<AccessRole> role, Optional<String> password) {
 
         @Override
         public String toString() {
@@ -192,11 +192,11 @@ public final class AccountEndpoints {
     }
 
     /** The request to update the admin. */
-    record UpdateAdminRequest(Optional<String> name, Optional<Permission> role) {}
+    record UpdateAdminRequest(Optional<String> name, Optional<AccessRole> role) {}
 
     /** The request to create one token. */
     record CreateTokenRequest(
-            String name, Optional<Permission> role, Optional<Instant> expiresAt) {}
+            String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
 
     /** Documents an administrator with a generated password. */
     record AdminWithSecretView(

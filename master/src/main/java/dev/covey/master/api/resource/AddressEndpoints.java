@@ -1,5 +1,6 @@
 package dev.covey.master.api.resource;
 
+import dev.covey.model.HostPort;
 import static dev.covey.master.api.door.Endpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,13 +14,13 @@ import dev.covey.master.api.http.Method;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.fleet.ChangeAddress;
 import dev.covey.master.dns.Publisher;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.DnsName;
 import dev.covey.model.DnsZone;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.StableAddress;
 import dev.covey.model.VirtualIp;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class AddressEndpoints {
 
     private UnaryOperator<StableAddress> dnsName(SetDnsNameRequest body) {
         String secret = body.secret();
-        Check.that(
+        FieldChecks.that(
                 secret.length() <= LONGEST_SECRET && secret.matches("[A-Za-z0-9+/]+={0,2}"),
                 "secret",
                 "the key in base64",
@@ -146,7 +147,7 @@ public final class AddressEndpoints {
         DnsName name =
                 new DnsName(
                         body.name().toLowerCase(Locale.ROOT),
-                        dev.covey.model.Endpoint.parse("server", body.server(), DnsName.PORT),
+                        HostPort.parse("server", body.server(), DnsName.PORT),
                         body.keyName(),
                         body.algorithm().orElse("hmac-sha256"),
                         seals.seal(new Key(Kind.CLUSTER, cluster()).specRow(), secret));
@@ -162,9 +163,9 @@ public final class AddressEndpoints {
     }
 
     private static UnaryOperator<StableAddress> balancer(SetBalancerAddressRequest body) {
-        int usual = Ports.at(Ports.DEFAULT_BASE).https();
-        dev.covey.model.Endpoint at =
-                dev.covey.model.Endpoint.parse("address", body.address(), usual);
+        int usual = NodePorts.at(NodePorts.DEFAULT_BASE).https();
+        HostPort at =
+                HostPort.parse("address", body.address(), usual);
         return was -> was.withBalancer(Optional.of(at));
     }
 

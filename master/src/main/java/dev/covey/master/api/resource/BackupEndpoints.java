@@ -133,8 +133,8 @@ public final class BackupEndpoints {
     /** The request to update the backup schedule. */
     record UpdateBackupScheduleRequest(
             Optional<String> to,
-            @IntRange(min = 0, max = BackupSchedule.MOST_HOURS) Optional<Integer> everyHours,
-            @IntRange(min = 1, max = BackupSchedule.MOST_KEPT) Optional<Integer> keep,
+            @IntRange(min = 0, max = BackupSchedule.MAX_HOURS) Optional<Integer> everyHours,
+            @IntRange(min = 1, max = BackupSchedule.MAX_KEPT) Optional<Integer> keep,
             Optional<String> passphrase,
             Optional<String> endpoint,
             Optional<String> region,

@@ -16,7 +16,7 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.trust.ChooseAcme;
 import dev.covey.master.command.trust.StartRotation;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.pki.x509.Authorities;
 import dev.covey.pki.x509.Fingerprint;
@@ -110,7 +110,7 @@ public final class CertificateEndpoints {
                         body.email().orElse(""),
                         time.instant());
         boolean agreed = body.agree().orElse(false);
-        Check.that(agreed, "agree", "true, to accept the ACME service's terms", false);
+        FieldChecks.that(agreed, "agree", "true, to accept the ACME service's terms", false);
         if (OrderRecord.of(desk.reader().local()).names().isEmpty()) {
             throw Expect.conflict(
                     "no_public_name",
@@ -131,7 +131,7 @@ public final class CertificateEndpoints {
         var body = call.body(StartRotationRequest.class);
         What what = body.what();
         Optional<String> node = body.node();
-        Check.that(
+        FieldChecks.that(
                 what == What.NODES || node.isEmpty(),
                 "node",
                 "absent, because all nodes share the CA",

@@ -16,7 +16,7 @@ import dev.covey.master.command.instances.DeleteCloud;
 import dev.covey.master.openstack.Login;
 import dev.covey.master.openstack.Offer;
 import dev.covey.master.openstack.StackKeeper;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -113,9 +113,9 @@ public final class CloudEndpoints {
     private Response create(Call call) {
         var body = call.body(CreateCloudRequest.class);
         String name = body.name();
-        Check.name("name", name);
+        FieldChecks.name("name", name);
         String secret = body.secret();
-        Check.text("secret", secret, 1, 4096);
+        FieldChecks.text("secret", secret, 1, 4096);
         String id = ids.id();
         CloudSpec cloud =
                 new CloudSpec(

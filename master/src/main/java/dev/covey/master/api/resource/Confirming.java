@@ -14,8 +14,8 @@ import dev.covey.master.command.Done;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.work.ConfirmOperation;
-import dev.covey.model.Check;
-import dev.covey.model.Confirmation;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
@@ -66,12 +66,12 @@ public final class Confirming {
     private Response confirm(Call call) {
         var body = call.body(ConfirmOperationRequest.class);
         String code = body.code();
-        Check.text("code", code, 1, 64);
+        FieldChecks.text("code", code, 1, 64);
         String name = call.variable("operation");
         Done done = desk.done(call, new ConfirmOperation(name, code, seals));
         Resource<OperationSpec, OperationStatus> now =
                 desk.reader().local().find(Type.OPERATION, name);
-        Confirmation confirmation = now.spec().confirmation().orElseThrow();
+        ConfirmationCode confirmation = now.spec().confirmation().orElseThrow();
         if (!confirmation.given()) {
             throw new ProblemException(
                     new Problem.Forbidden(
@@ -98,7 +98,7 @@ public final class Confirming {
         Reading reading = desk.reading(call);
         Resource<OperationSpec, OperationStatus> operation =
                 reading.resources().find(Type.OPERATION, call.variable("operation"));
-        Confirmation confirmation =
+        ConfirmationCode confirmation =
                 operation
                         .spec()
                         .confirmation()

@@ -5,11 +5,11 @@ import dev.covey.master.api.http.Problems;
 import dev.covey.master.api.http.Response;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
@@ -37,15 +37,15 @@ public final class Connecting {
 
     Response connect(Call call) {
         var body = call.body(ConnectNodeRequest.class);
-        Set<Role> roles = Servers.roles(body.role());
+        Set<NodeRole> roles = Servers.roles(body.role());
         String name = body.name().orElse("");
         String zone = body.zone().orElse("");
         var server = body.server();
         Provisioner.Access access = Servers.access(server);
         if (!name.isEmpty()) {
-            Check.name("name", name);
+            FieldChecks.name("name", name);
         }
-        Check.text("zone", zone, 0, 63);
+        FieldChecks.text("zone", zone, 0, 63);
         Expect.unlocked(desk.reader().local());
         Map<String, String> node =
                 Map.of("name", name, "zone", zone, "roles", Servers.words(roles));
@@ -62,8 +62,8 @@ public final class Connecting {
         String zone = body.zone().orElse("");
         var server = body.server();
         Provisioner.Access access = Servers.access(server);
-        Check.name("name", name);
-        Check.text("zone", zone, 0, 63);
+        FieldChecks.name("name", name);
+        FieldChecks.text("zone", zone, 0, 63);
         if (desk.reader().local().named(Type.CLUSTER, name).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.CLUSTER, name));
         }

@@ -15,7 +15,7 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.command.domain.AddDomain;
 import dev.covey.master.command.domain.RemoveDomain;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.DnsName;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Key;
@@ -118,7 +118,7 @@ public final class DomainEndpoints {
                         body.email().orElse(""),
                         time.instant());
         boolean agreed = body.agree().orElse(false);
-        Check.that(
+        FieldChecks.that(
                 agreed != brought.isPresent(),
                 "agree",
                 "true to accept the ACME service's terms, or else a certificate and its key",
@@ -141,7 +141,7 @@ public final class DomainEndpoints {
             AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();
         Optional<String> key = body.key();
-        Check.that(
+        FieldChecks.that(
                 chain.isPresent() == key.isPresent(),
                 "key",
                 "a certificate with its key, or neither",
@@ -149,7 +149,7 @@ public final class DomainEndpoints {
         return chain.map(
                 pem -> {
                     var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
-                    Check.that(
+                    FieldChecks.that(
                             HostNames.cover(certificates.getFirst(), name),
                             "certificate",
                             "one for " + name,

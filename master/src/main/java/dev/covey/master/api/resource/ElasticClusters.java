@@ -15,7 +15,7 @@ import dev.covey.master.command.instances.ElasticForm;
 import dev.covey.master.command.instances.ElasticSecrets;
 import dev.covey.master.openstack.StackKeeper;
 import dev.covey.master.scaling.Simulation;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -24,7 +24,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.Ids;
@@ -72,7 +72,7 @@ public final class ElasticClusters {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         String name = body.name().orElse("");
-        Check.name("name", name);
+        FieldChecks.name("name", name);
         ObjectNode form = form(json);
         cloud(body)
                 .ifPresent(
@@ -95,7 +95,7 @@ public final class ElasticClusters {
     private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
         Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
         String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
-        Check.that(
+        FieldChecks.that(
                 provider.equals(OPENSTACK) || (provider.equals(WORKERS) && name.isEmpty()),
                 "provider",
                 name.isPresent() ? OPENSTACK + " for a cloud" : WORKERS + " or " + OPENSTACK,
@@ -105,7 +105,7 @@ public final class ElasticClusters {
         }
         Resources now = desk.reader().local();
         List<Resource<CloudSpec, NoStatus>> all = now.list(Type.CLOUD);
-        Check.that(
+        FieldChecks.that(
                 name.isPresent() || all.size() == 1,
                 "cloud",
                 "a cloud's name: there are " + all.size(),
@@ -129,7 +129,7 @@ public final class ElasticClusters {
         now.need(Type.CLUSTER, cluster)
                 .spec()
                 .elastic()
-                .filter(ElasticSpec::isAbroad)
+                .filter(ElasticSpec::runsInCloud)
                 .filter(_ -> CHOSEN.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(now.need(Type.CLOUD, cloud), form));
@@ -170,15 +170,15 @@ public final class ElasticClusters {
                         .map(ElasticClusters::demand)
                         .sorted(Comparator.comparing(Simulation.Demand::from))
                         .toList();
-        Check.that(!load.isEmpty(), "load", "at least one entry", "none");
-        Check.most("load", load.size(), MOST_DEMANDS);
+        FieldChecks.that(!load.isEmpty(), "load", "at least one entry", "none");
+        FieldChecks.maxCount("load", load.size(), MOST_DEMANDS);
         long minutes = body.minutes().orElse(60);
         ObjectNode form = form(json);
         form.remove(List.of("load", "minutes"));
-        Scale scale = ChangeElastic.tried(cluster.spec().elastic().orElseThrow(), form);
+        ScalingPolicy policy = ChangeElastic.tried(cluster.spec().elastic().orElseThrow(), form);
         var changes =
-                new Simulation(scale)
-                        .play(scale.least(), load, Duration.ofMinutes(minutes)).stream()
+                new Simulation(policy)
+                        .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
                                 .map(
                                         each ->
                                                 new SizeChange(
@@ -186,13 +186,13 @@ public final class ElasticClusters {
                                                         each.size(),
                                                         each.why()))
                                 .toList();
-        return Response.json(new SimulationView(scale.least(), changes));
+        return Response.json(new SimulationView(policy.least(), changes));
     }
 
     private static Simulation.Demand demand(LoadStepRequest json) {
         Simulation.Demand demand =
                 new Simulation.Demand(Duration.ofMinutes(json.minute()), json.work());
-        Check.that(
+        FieldChecks.that(
                 demand.work() >= 0 && demand.work() <= MOST_WORK,
                 "load.work",
                 "a number from 0 to " + MOST_WORK,
@@ -209,9 +209,9 @@ public final class ElasticClusters {
                 .forEach(i -> removed(removes, i));
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
         String entrance =
-                elastic.isAbroad()
+                elastic.runsInCloud()
                         ? "Its cloud stack is deleted, including its address and DNS name."
-                        : elastic.isFronted()
+                        : elastic.usesWorkerBalancers()
                                 ? "Port %d is released on the workers that load-balance it."
                                         .formatted(elastic.entrance().port().orElseThrow())
                                 : "Users are served by the other workers of its route.";

@@ -1,5 +1,6 @@
 package dev.covey.master.api.resource;
 
+import dev.covey.model.HostPort;
 import static dev.covey.master.api.door.Endpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -129,7 +130,7 @@ public final class InboundEndpoints {
         }
         String site = masquerade.get();
         SiteProbe.Finding finding =
-                probe.look(dev.covey.model.Endpoint.parse("masquerade", site, 443));
+                probe.look(HostPort.parse("masquerade", site, 443));
         switch (finding) {
             case GOOD -> {}
             case NO_TLS_1_3 ->

@@ -19,7 +19,7 @@ import dev.covey.master.command.instances.OnWorker;
 import dev.covey.master.command.instances.StartSnapshot;
 import dev.covey.master.errand.Errands;
 import dev.covey.master.rows.InstanceFailure;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Problem;
@@ -185,7 +185,7 @@ public final class InstanceConsole {
     }
 
     private static int lines(String text) {
-        Check.that(text.matches("[0-9]{1,6}"), "lines", "a number up to 100000", text);
+        FieldChecks.that(text.matches("[0-9]{1,6}"), "lines", "a number up to 100000", text);
         return Math.min(Integer.parseInt(text), MOST_LINES);
     }
 
@@ -209,11 +209,11 @@ public final class InstanceConsole {
         List<String> command = body.command();
         int columns = body.columns().orElse(0);
         int rows = body.rows().orElse(0);
-        Check.that(!command.isEmpty(), "command", "a program and its arguments", "");
-        Check.most("command", command.size(), MOST_WORDS);
+        FieldChecks.that(!command.isEmpty(), "command", "a program and its arguments", "");
+        FieldChecks.maxCount("command", command.size(), MOST_WORDS);
         command.forEach(
                 word ->
-                        Check.that(
+                        FieldChecks.that(
                                 InstanceSpec.isText(word),
                                 "command",
                                 "short arguments",

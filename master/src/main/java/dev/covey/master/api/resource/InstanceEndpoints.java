@@ -126,7 +126,7 @@ public final class InstanceEndpoints {
                         body.ports().orElse(List.of()).stream()
                                 .map(InstanceEndpoints::port)
                                 .toList(),
-                        new InstanceSpec.Wish(
+                        new InstanceSpec.Placement(
                                 body.node().orElse(""),
                                 body.zone().orElse(""),
                                 body.apart().orElse(""),

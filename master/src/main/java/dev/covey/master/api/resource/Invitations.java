@@ -1,6 +1,6 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -68,32 +68,32 @@ public final class Invitations {
     }
 
     /** Returns this master's public HTTPS address. */
-    public Endpoint here(Resources resources) {
+    public HostPort here(Resources resources) {
         NodeSpec node = resources.need(Type.NODE, self).spec();
-        return new Endpoint(node.publicAddress(), node.ports().https());
+        return new HostPort(node.publicAddress(), node.ports().https());
     }
 
     /**
      * Returns each master's public address and best link, this master first, then the stable
      * addresses.
      */
-    private List<Endpoint> masters(Resources resources) {
-        Stream<Endpoint> now =
+    private List<HostPort> masters(Resources resources) {
+        Stream<HostPort> now =
                 resources.list(Type.NODE).stream()
                         .filter(n -> n.spec().master())
                         .sorted(Comparator.comparing(n -> !n.id().equals(self)))
                         .flatMap(Invitations::addresses);
         int port = resources.need(Type.NODE, self).spec().ports().https();
-        Stream<Endpoint> stable =
+        Stream<HostPort> stable =
                 resources.ownCluster().stream()
                         .flatMap(c -> c.spec().stableAddress().endpoints(port).stream());
         return Stream.concat(now, stable).distinct().limit(JoinString.MOST_MASTERS).toList();
     }
 
-    private static Stream<Endpoint> addresses(Resource<NodeSpec, NodeStatus> node) {
+    private static Stream<HostPort> addresses(Resource<NodeSpec, NodeStatus> node) {
         int port = node.spec().ports().https();
         return Stream.of(
-                new Endpoint(node.spec().publicAddress(), port),
-                new Endpoint(node.spec().address(), port));
+                new HostPort(node.spec().publicAddress(), port),
+                new HostPort(node.spec().address(), port));
     }
 }

@@ -15,14 +15,14 @@ import dev.covey.master.command.Moment;
 import dev.covey.master.command.fleet.JoinNode;
 import dev.covey.master.command.fleet.Joiner;
 import dev.covey.master.command.fleet.Versions;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
@@ -194,7 +194,7 @@ public final class JoinEndpoint {
 
     /** Every node dials the masters; future voters also dial witnesses. */
     private static boolean isDialled(NodeSpec node, JoinWish wish) {
-        boolean votes = wish.join().joiner().roles().stream().anyMatch(Role::mayVote);
+        boolean votes = wish.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
         return node.master() || (votes && node.witness());
     }
 
@@ -247,8 +247,8 @@ public final class JoinEndpoint {
             boolean witness,
             String address,
             boolean lost,
-            Ports ports,
-            List<Link> links) {}
+            NodePorts ports,
+            List<NodeLink> links) {}
 
     /** The results of connecting back to a joining machine. */
     record JoinDialledView(List<DialResult> results) {}

@@ -6,9 +6,9 @@ import dev.covey.master.command.Actor;
 import dev.covey.master.command.fleet.AskToJoin;
 import dev.covey.master.command.fleet.JoinNode;
 import dev.covey.master.command.fleet.Joiner;
-import dev.covey.model.Check;
-import dev.covey.model.Permission;
-import dev.covey.model.Ports;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.SigningRequest;
@@ -47,14 +47,14 @@ record JoinWish(
         long clockMillis = body.clockMillis();
         String version = body.version().orElse("");
         Optional<DialProof> proof = body.nonce().map(DialProof::parse);
-        Check.id("secretId", secretId);
-        Check.text("version", version, 0, 64);
+        FieldChecks.id("secretId", secretId);
+        FieldChecks.text("version", version, 0, 64);
         JoinAttempt attempt =
                 new JoinAttempt(
                         secret, Forwarded.origin(call.request(), resources), joiner.roles());
         return new JoinWish(
                 signing,
-                new Actor("join:" + secretId, Permission.ADMIN),
+                new Actor("join:" + secretId, AccessRole.ADMIN),
                 new JoinNode(secretId, attempt, joiner),
                 version,
                 clockMillis,
@@ -80,7 +80,7 @@ record JoinWish(
                         body.ports(),
                         Fingerprint.ofKey(signing.key()));
         if (!joiner.name().isEmpty()) {
-            Check.name("name", joiner.name());
+            FieldChecks.name("name", joiner.name());
         }
         // Validates the node spec before any lookup.
         var _ = joiner.spec();
@@ -109,7 +109,7 @@ record JoinWish(
             Optional<String> version,
             Optional<String> nonce,
             List<String> roles,
-            Ports ports,
+            NodePorts ports,
             Optional<String> name,
             Optional<String> zone,
             List<Servers.NodeLinkRequest> links,

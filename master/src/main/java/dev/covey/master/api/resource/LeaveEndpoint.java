@@ -12,7 +12,7 @@ import dev.covey.master.command.Done;
 import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -60,7 +60,7 @@ public final class LeaveEndpoint {
                 Forwarded.node(call.request(), desk.reader().local())
                         .orElseThrow(LeaveEndpoint::stranger);
         transfer.mayGo(node.id(), call.request().target().flag("force"));
-        Actor actor = new Actor("node:" + node.name(), Permission.ADMIN);
+        Actor actor = new Actor("node:" + node.name(), AccessRole.ADMIN);
         Done done = desk.done(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
         return Desk.written(Response.empty(), call, done);
     }

@@ -8,9 +8,9 @@ import dev.covey.master.fleet.Contact;
 import dev.covey.master.fleet.RemoteClient;
 import dev.covey.master.fleet.Sight;
 import dev.covey.master.fleet.Sights;
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
-import dev.covey.model.Ports;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.token.Tokens;
@@ -49,7 +49,7 @@ public final class Linking {
         var link = body.link().orElseThrow(Linking::missing);
         Contact contact = contact(link);
         if (!name.isEmpty()) {
-            Check.name("name", name);
+            FieldChecks.name("name", name);
         }
         Sight sight = client.look(contact);
         Response response =
@@ -70,9 +70,9 @@ public final class Linking {
     private static Contact contact(RemoteAccessRequest link) {
         List<String> addresses = new ArrayList<>(List.of(link.address()));
         addresses.addAll(link.otherAddresses().orElse(List.of()));
-        Check.most("link.otherAddresses", addresses.size() - 1, MOST_ADDRESSES - 1);
+        FieldChecks.maxCount("link.otherAddresses", addresses.size() - 1, MOST_ADDRESSES - 1);
         String digest = link.caDigest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
-        Check.that(
+        FieldChecks.that(
                 digest.matches("[0-9a-f]{64}"),
                 "link.caDigest",
                 "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
@@ -88,9 +88,9 @@ public final class Linking {
         return new Contact(addresses.stream().map(Linking::endpoint).toList(), digest, token);
     }
 
-    private static Endpoint endpoint(String address) {
+    private static HostPort endpoint(String address) {
         String plain = address.replaceFirst("^https://", "").replaceFirst("/$", "");
-        return Endpoint.parse("link.address", plain, Ports.at(Ports.DEFAULT_BASE).https());
+        return HostPort.parse("link.address", plain, NodePorts.at(NodePorts.DEFAULT_BASE).https());
     }
 
     private static ProblemException missing() {

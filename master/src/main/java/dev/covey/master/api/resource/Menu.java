@@ -1,7 +1,7 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.master.openstack.Offer;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import java.util.List;
 
 /**
@@ -32,6 +32,6 @@ record Menu(Offer offer) {
                                 .anyMatch(i -> i.name().equals(wanted) || i.id().equals(wanted));
         String names =
                 String.join(", ", items.stream().map(Offer.Item::name).limit(MOST_NAMED).toList());
-        Check.that(there, field, "one that exists in the cloud, such as " + names, wanted);
+        FieldChecks.that(there, field, "one that exists in the cloud, such as " + names, wanted);
     }
 }

@@ -21,7 +21,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +151,7 @@ public final class NodeEndpoints {
     private void keepsRole(Call call, String words) {
         Resource<NodeSpec, NodeStatus> node =
                 desk.reader().local().find(Type.NODE, call.variable("node"));
-        Set<Role> roles = Servers.roles(Optional.of(words));
+        Set<NodeRole> roles = Servers.roles(Optional.of(words));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();
             throw Expect.conflict(
@@ -165,11 +165,11 @@ public final class NodeEndpoints {
         }
     }
 
-    private static String way(String name, Set<Role> from, Set<Role> to) {
-        if (to.equals(Set.of(Role.MASTER, Role.WORKER)) && !from.contains(Role.WITNESS)) {
+    private static String way(String name, Set<NodeRole> from, Set<NodeRole> to) {
+        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
             return " Use 'covey master add %s'.".formatted(name);
         }
-        if (to.equals(Set.of(Role.WORKER)) && from.contains(Role.MASTER)) {
+        if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
@@ -203,7 +203,7 @@ public final class NodeEndpoints {
             Optional<String> publicAddress,
             @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
             Optional<NodeSpec.Availability> availability,
-            @IntRange(min = 0, max = NodeSpec.MOST_STAND_IN) Optional<Integer> standInSeconds,
+            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
             Map<String, Optional<String>> labels,
             Optional<String> role) {}
 }

@@ -5,7 +5,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Target;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.store.View;
@@ -33,7 +33,7 @@ record Page(List<String> ids, Optional<String> next) {
         int limit = limit(target);
         Optional<String> after = target.parameter("continue").map(Page::decode);
         String sought = target.parameter("q").orElse("").toLowerCase(Locale.ROOT);
-        Check.text("q", sought, 0, 63);
+        FieldChecks.text("q", sought, 0, 63);
         return kind.named()
                 ? byName(view, kind, new Wanted(limit, sought), after.orElse(""))
                 : newestFirst(view, kind, limit, after);
@@ -47,8 +47,8 @@ record Page(List<String> ids, Optional<String> next) {
 
     private static int limit(Target target) {
         String text = target.parameter("limit").orElse(String.valueOf(USUAL));
-        Check.that(text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MOST, text);
-        Check.range("limit", Integer.parseInt(text), 1, MOST);
+        FieldChecks.that(text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MOST, text);
+        FieldChecks.range("limit", Integer.parseInt(text), 1, MOST);
         return Integer.parseInt(text);
     }
 

@@ -24,8 +24,8 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.KeypairSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Spec;
-import dev.covey.model.Subnet;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class PartEndpoints {
                 .toList();
     }
 
-    private <S extends Spec, R extends Record> List<Endpoint> of(
+    private <S extends ResourceSpec, R extends Record> List<Endpoint> of(
             Type<S, NoStatus> type,
             Function<InstanceSpec, String> part,
             Class<? extends Record> view,
@@ -128,7 +128,7 @@ public final class PartEndpoints {
                                                 type, part, call.variable(word), call.ifMatch()))));
     }
 
-    private <S extends Spec> Response get(Call call, Type<S, NoStatus> type) {
+    private <S extends ResourceSpec> Response get(Call call, Type<S, NoStatus> type) {
         Reading reading = desk.reading(call);
         return desk.show(
                 reading, reading.resources().find(type, call.variable(type.kind().word())));
@@ -155,7 +155,7 @@ public final class PartEndpoints {
     }
 
     private static Command network(CreateNetworkRequest body) {
-        return new CreateNetwork(body.name(), body.range().map(Subnet::parse));
+        return new CreateNetwork(body.name(), body.range().map(PrivateSubnet::parse));
     }
 
     /** The request to create one flavor. */

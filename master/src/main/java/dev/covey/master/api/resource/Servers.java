@@ -1,11 +1,11 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.master.api.http.IntRange;
-import dev.covey.model.Check;
-import dev.covey.model.Link;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,18 +30,18 @@ final class Servers {
                         server.password(),
                         server.privateKey(),
                         server.hostKey());
-        Check.host("server.host", access.host());
-        Check.that(
+        FieldChecks.host("server.host", access.host());
+        FieldChecks.that(
                 access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"),
                 "server.user",
                 "a user name",
                 access.user());
         boolean one = access.password().isPresent() != access.privateKey().isPresent();
-        Check.that(one, "server", "with either password or privateKey", "neither or both");
+        FieldChecks.that(one, "server", "with either password or privateKey", "neither or both");
         access.hostKey()
                 .ifPresent(
                         key ->
-                                Check.that(
+                                FieldChecks.that(
                                         key.matches("SHA256:[A-Za-z0-9+/]{43}=?"),
                                         "server.hostKey",
                                         "SHA256: and 43 characters of base64",
@@ -50,13 +50,13 @@ final class Servers {
     }
 
     /** The links of a node. */
-    static List<Link> links(List<NodeLinkRequest> links) {
+    static List<NodeLink> links(List<NodeLinkRequest> links) {
         return links.stream().map(Servers::link).toList();
     }
 
-    private static Link link(NodeLinkRequest body) {
-        Link link =
-                new Link(
+    private static NodeLink link(NodeLinkRequest body) {
+        NodeLink link =
+                new NodeLink(
                         body.number().orElseThrow(Servers::noNumber),
                         body.address(),
                         body.priority().orElse(0));
@@ -70,21 +70,21 @@ final class Servers {
     private static final String ROLES = "worker, master, master,worker, witness or observer";
 
     /** One of {@link #ROLES}; an observer is a master, too. */
-    static Set<Role> roles(Optional<String> words) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
+    static Set<NodeRole> roles(Optional<String> words) {
+        Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
         for (String word : words.orElse("worker").split(",", -1)) {
-            Optional<Role> role =
-                    Arrays.stream(Role.values())
+            Optional<NodeRole> role =
+                    Arrays.stream(NodeRole.values())
                             .filter(r -> r.name().toLowerCase(Locale.ROOT).equals(word.strip()))
                             .findFirst();
-            Check.that(role.isPresent(), "role", ROLES, word);
+            FieldChecks.that(role.isPresent(), "role", ROLES, word);
             roles.add(role.orElseThrow());
         }
-        if (roles.contains(Role.OBSERVER)) {
-            roles.add(Role.MASTER);
+        if (roles.contains(NodeRole.OBSERVER)) {
+            roles.add(NodeRole.MASTER);
         }
-        Check.that(
-                !roles.contains(Role.WITNESS) || roles.size() == 1,
+        FieldChecks.that(
+                !roles.contains(NodeRole.WITNESS) || roles.size() == 1,
                 "role",
                 ROLES,
                 words.orElse(""));
@@ -92,7 +92,7 @@ final class Servers {
     }
 
     /** Formats roles; the inverse of {@link #roles}. */
-    static String words(Set<Role> roles) {
+    static String words(Set<NodeRole> roles) {
         return roles.stream()
                 .sorted()
                 .map(r -> r.name().toLowerCase(Locale.ROOT))
@@ -101,7 +101,7 @@ final class Servers {
 
     /** The node link in a request. */
     record NodeLinkRequest(
-            @IntRange(min = 0, max = Link.LAST) Optional<Integer> number,
+            @IntRange(min = 0, max = NodeLink.LAST) Optional<Integer> number,
             String address,
             @IntRange(min = 0, max = 255) Optional<Integer> priority) {}
 

@@ -15,7 +15,7 @@ import dev.covey.master.command.access.OpenSession;
 import dev.covey.master.command.access.SetPassword;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.token.Tokens;
@@ -160,7 +160,7 @@ public final class SessionEndpoints {
     record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {}
 
     /** The caller's identity and CSRF token. */
-    record SessionView(String admin, Permission role, String csrf, boolean mustChangePassword) {
+    record SessionView(String admin, AccessRole role, String csrf, boolean mustChangePassword) {
 
         @Override
         public String toString() {

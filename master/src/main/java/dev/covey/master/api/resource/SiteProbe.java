@@ -1,6 +1,6 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 
 /** Checks whether an inbound can masquerade as a site. Blocks for a bounded time. Thread-safe. */
 @FunctionalInterface
@@ -17,5 +17,5 @@ public interface SiteProbe {
     }
 
     /** Probes a site. */
-    Finding look(Endpoint site);
+    Finding look(HostPort site);
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,7 +37,7 @@ public final class TlsProbe implements SiteProbe {
             };
 
     @Override
-    public Finding look(Endpoint site) {
+    public Finding look(HostPort site) {
         try (Socket plain = new Socket()) {
             int millis = (int) LONGEST.toMillis();
             plain.connect(new InetSocketAddress(site.host(), site.port()), millis);
@@ -48,7 +48,7 @@ public final class TlsProbe implements SiteProbe {
         }
     }
 
-    private static boolean shakesHands(Socket plain, Endpoint site) throws IOException {
+    private static boolean shakesHands(Socket plain, HostPort site) throws IOException {
         try (SSLSocket socket =
                 (SSLSocket)
                         context()

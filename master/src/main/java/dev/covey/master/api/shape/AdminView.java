@@ -2,12 +2,12 @@ package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.AdminSpec;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 
 /** An administrator as the API returns it. */
 public record AdminView(
-        @JsonUnwrapped ResourceHeader header, Permission role, boolean mustChangePassword) {
+        @JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword) {
     /** Builds the view of a stored resource. */
     public static AdminView of(Resource<?, ?> resource, AdminSpec spec) {
         return new AdminView(ResourceHeader.of(resource), spec.role(), spec.mustChangePassword());

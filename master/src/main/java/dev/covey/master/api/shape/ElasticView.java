@@ -46,7 +46,7 @@ public record ElasticView(
         List<String> schedules,
         int port,
         int instancePort,
-        ElasticSpec.Entrance.Protocol protocol,
+        ElasticSpec.ListenerSpec.Protocol protocol,
         String healthPath,
         int tlsPort,
         boolean onlyTls,
@@ -144,7 +144,7 @@ public record ElasticView(
         ObservedStack stack =
                 ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
         return new ElasticView(
-                spec.isAbroad() ? Provider.OPENSTACK : Provider.WORKERS,
+                spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
                 cloud,
                 context.name(Type.CLOUD, cloud),
                 LaunchFields.of(spec.member(), context),
@@ -279,7 +279,7 @@ public record ElasticView(
                                 view.why()));
             }
         }
-        if (spec.isAbroad() && spec.vpn().isEmpty()) {
+        if (spec.runsInCloud() && spec.vpn().isEmpty()) {
             String cloud = spec.member().setting().cloud();
             balancers.add(
                     new BalancerState(

@@ -35,7 +35,7 @@ public record InstanceView(
         NamedStatus status) {
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
-        var placement = spec.container().map(ContainerSpec::wish).orElse(InstanceSpec.Wish.NONE);
+        var placement = spec.container().map(ContainerSpec::wish).orElse(InstanceSpec.Placement.NONE);
         InstanceStatus status =
                 resource.status()
                         .map(InstanceStatus.class::cast)

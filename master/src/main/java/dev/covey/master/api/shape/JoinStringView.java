@@ -5,7 +5,7 @@ import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.x509.Fingerprint;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.List;
 /** A join string, without its secret, as the API returns it. */
 public record JoinStringView(
         @JsonUnwrapped ResourceHeader header,
-        List<Role> roles,
+        List<NodeRole> roles,
         Instant expiresAt,
         int uses,
         String cidr,

@@ -2,7 +2,7 @@ package dev.covey.master.api.shape;
 
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -29,10 +29,10 @@ public record LaunchFields(
         String zone) {
     /** Reads them from an instance or from an elastic cluster's template. */
     public static LaunchFields of(InstanceSpec spec, ViewContext context) {
-        Setting setting = spec.setting();
+        LaunchSettings setting = spec.setting();
         // A cloud server's specification holds the cloud's own names.
         BiFunction<Type<?, ?>, String, String> name =
-                (type, id) -> spec.isAbroad() ? id : context.name(type, id);
+                (type, id) -> spec.runsInCloud() ? id : context.name(type, id);
         return new LaunchFields(
                 spec.image(),
                 name.apply(Type.IMAGE, spec.image()),

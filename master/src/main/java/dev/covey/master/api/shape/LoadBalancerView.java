@@ -7,7 +7,7 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public record LoadBalancerView(
         String node,
         String nodeName,
         int port,
-        ElasticSpec.Entrance.Protocol protocol,
+        ElasticSpec.ListenerSpec.Protocol protocol,
         boolean serves,
         String why,
         List<Backend> members) {
@@ -34,7 +34,7 @@ public record LoadBalancerView(
                                     each ->
                                             Optional.ofNullable(
                                                     each.members().get(member.instance())))
-                            .map(Words::of)
+                            .map(EnumNames::of)
                             .orElse("unknown");
             members.add(
                     new Backend(

@@ -21,7 +21,7 @@ public record NetworkView(
                 context.resources().list(Type.INSTANCE).stream()
                         .filter(
                                 each ->
-                                        !each.spec().isAbroad()
+                                        !each.spec().runsInCloud()
                                                 && each.spec()
                                                         .setting()
                                                         .network()

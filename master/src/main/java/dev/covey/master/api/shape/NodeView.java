@@ -3,12 +3,12 @@ package dev.covey.master.api.shape;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.master.telemetry.NodeFigures;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.runtime.quorum.Member;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +21,11 @@ import java.util.Optional;
  */
 public record NodeView(
         @JsonUnwrapped ResourceHeader header,
-        List<Role> roles,
+        List<NodeRole> roles,
         String zone,
-        List<Link> links,
+        List<NodeLink> links,
         String publicAddress,
-        Ports ports,
+        NodePorts ports,
         NodeSpec.Availability availability,
         int coefficientMilli,
         Optional<Integer> standInSeconds,

@@ -1,6 +1,6 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import java.time.Instant;
 import java.util.Map;
@@ -15,7 +15,7 @@ public record ResourceHeader(
         long revision) {
     /** Returns the header of a stored resource. */
     public static ResourceHeader of(Resource<?, ?> resource) {
-        Meta meta = resource.meta();
+        ResourceMeta meta = resource.meta();
         return new ResourceHeader(
                 meta.id(),
                 meta.name(),

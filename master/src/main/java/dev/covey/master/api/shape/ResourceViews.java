@@ -21,7 +21,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.SessionSpec;
-import dev.covey.model.Spec;
+import dev.covey.model.ResourceSpec;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.UserSpec;
 
@@ -29,7 +29,7 @@ import dev.covey.model.UserSpec;
 public record ResourceViews(Sights linkedClusters) implements ViewContext.Factory {
     @Override
     public Record view(Resource<?, ?> resource, ViewContext context) {
-        Spec stored = resource.spec();
+        ResourceSpec stored = resource.spec();
         return switch (stored) {
             case ClusterSpec spec ->
                     ClusterView.of(resource, spec, context, linkedClusters.of(resource.id()));

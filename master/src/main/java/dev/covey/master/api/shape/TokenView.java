@@ -2,7 +2,7 @@ package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.TokenSpec;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /** An API token as the API returns it. */
 public record TokenView(
         @JsonUnwrapped ResourceHeader header,
-        Permission role,
+        AccessRole role,
         String createdBy,
         @OmittedIfEmpty Optional<Instant> expiresAt) {
     /** Builds the view of a stored resource. */

@@ -1,5 +1,6 @@
 package dev.covey.master.api.system;
 
+import dev.covey.model.HostPort;
 import dev.covey.master.api.door.Access;
 import dev.covey.master.api.door.Call;
 import dev.covey.master.api.door.Doc;
@@ -30,7 +31,7 @@ public final class SystemEndpoints {
     private final Live live;
     private final Gauges gauges;
     private final PackageSource packages;
-    private final Supplier<dev.covey.model.Endpoint> here;
+    private final Supplier<HostPort> here;
 
     /**
      * Creates the endpoints.
@@ -42,7 +43,7 @@ public final class SystemEndpoints {
             Live live,
             Gauges gauges,
             PackageSource packages,
-            Supplier<dev.covey.model.Endpoint> here) {
+            Supplier<HostPort> here) {
         this.reader = reader;
         this.live = live;
         this.gauges = gauges;

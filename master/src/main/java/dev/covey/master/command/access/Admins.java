@@ -6,7 +6,7 @@ import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
@@ -26,8 +26,8 @@ final class Admins {
                         .anyMatch(
                                 a ->
                                         !a.id().equals(leaving.id())
-                                                && a.spec().role() == Permission.ADMIN);
-        if (leaving.spec().role() == Permission.ADMIN && !another) {
+                                                && a.spec().role() == AccessRole.ADMIN);
+        if (leaving.spec().role() == AccessRole.ADMIN && !another) {
             throw Expect.conflict(
                     "last_admin",
                     "Expected another administrator with the role admin, but '"

@@ -6,9 +6,9 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  */
 public record ChangeAdmin(
-        String admin, OptionalLong revision, Optional<String> name, Optional<Permission> role)
+        String admin, OptionalLong revision, Optional<String> name, Optional<AccessRole> role)
         implements Command {
 
     @Override
@@ -43,12 +43,12 @@ public record ChangeAdmin(
         AdminSpec spec =
                 new AdminSpec(
                         role.orElse(was.role()), was.passwordHash(), was.mustChangePassword());
-        Meta meta = old.meta().named(name.orElse(old.name()));
+        ResourceMeta meta = old.meta().named(name.orElse(old.name()));
         Draft draft = moment.draft();
         if (spec.equals(was) && meta.equals(old.meta())) {
             return Drafted.of(draft, old.key(), "nothing");
         }
-        if (spec.role() != Permission.ADMIN) {
+        if (spec.role() != AccessRole.ADMIN) {
             Admins.notTheLast(draft, moment, old);
         }
         draft.update(old, meta.next(), spec);

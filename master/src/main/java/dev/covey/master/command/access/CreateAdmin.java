@@ -6,15 +6,15 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
-import dev.covey.model.Permission;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.AccessRole;
 
 /**
  * Creates an administrator.
  *
  * @param mustChange true if the password was chosen for, not by, the administrator
  */
-public record CreateAdmin(String name, Permission role, String passwordHash, boolean mustChange)
+public record CreateAdmin(String name, AccessRole role, String passwordHash, boolean mustChange)
         implements Command {
 
     @Override
@@ -29,7 +29,7 @@ public record CreateAdmin(String name, Permission role, String passwordHash, boo
 
     @Override
     public Drafted draft(Moment moment) {
-        Meta meta = moment.fresh(name);
+        ResourceMeta meta = moment.fresh(name);
         return Drafted.of(
                 moment.draft().create(meta, new AdminSpec(role, passwordHash, mustChange)),
                 new Key(Kind.ADMIN, meta.id()),

@@ -4,12 +4,12 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
-import dev.covey.model.Role;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.join.Cidr;
 import dev.covey.pki.join.JoinSecret;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.Set;
  * @param admission whether an administrator must approve each machine
  */
 public record CreateJoinString(
-        Set<Role> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)
+        Set<NodeRole> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)
         implements Command {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);
@@ -42,13 +42,13 @@ public record CreateJoinString(
 
     @Override
     public Drafted draft(Moment moment) {
-        Check.that(
+        FieldChecks.that(
                 life.compareTo(SHORTEST) >= 0 && life.compareTo(LONGEST) <= 0,
                 "ttlSeconds",
                 "from 60 to 2592000",
                 life.toSeconds());
-        Check.that(
-                !roles.contains(Role.WITNESS) || roles.size() == 1,
+        FieldChecks.that(
+                !roles.contains(NodeRole.WITNESS) || roles.size() == 1,
                 "role",
                 "witness alone, or worker, master, master,worker or observer",
                 roles);
@@ -58,7 +58,7 @@ public record CreateJoinString(
         Expect.unlocked(moment.resources());
         JoinSecret secret = JoinSecret.make(moment.ids()::secret);
         String id = moment.ids().id();
-        Meta meta = Meta.first(id, "join-" + id.substring(0, 8), moment.now());
+        ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now());
         JoinStringSpec spec =
                 new JoinStringSpec(
                         roles, secret.hash(), moment.now().plus(life), uses, cidr, admission);

@@ -4,11 +4,11 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.rows.SecretIndex;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
-import dev.covey.model.Permission;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.TokenSpec;
@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Creates an API token, whose text is shown once. */
-public record CreateToken(String name, Permission role, Optional<Instant> expiresAt)
+public record CreateToken(String name, AccessRole role, Optional<Instant> expiresAt)
         implements Command {
 
     private static final int MOST = 1000;
@@ -37,7 +37,7 @@ public record CreateToken(String name, Permission role, Optional<Instant> expire
     @Override
     public Drafted draft(Moment moment) {
         expiresAt.ifPresent(
-                at -> Check.that(at.isAfter(moment.now()), "expiresAt", "in the future", at));
+                at -> FieldChecks.that(at.isAfter(moment.now()), "expiresAt", "in the future", at));
         if (moment.resources().list(Type.TOKEN).size() >= MOST) {
             throw new ProblemException(
                     new Problem.LimitReached(
@@ -45,7 +45,7 @@ public record CreateToken(String name, Permission role, Optional<Instant> expire
                             "Expected fewer than " + MOST + " tokens. Delete some first."));
         }
         String token = new Tokens(moment.ids()::secret).api();
-        Meta meta = moment.fresh(name);
+        ResourceMeta meta = moment.fresh(name);
         String hash = Tokens.hash(token);
         Draft draft = moment.draft();
         draft.create(meta, new TokenSpec(role, hash, moment.actor().name(), expiresAt));

@@ -6,7 +6,7 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.SessionSpec;
@@ -45,7 +45,7 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
         Draft draft = moment.draft();
         draft.expect(admin.key().specRow(), admin.revision());
         draft.create(
-                Meta.first(id, admin.name(), moment.now()),
+                ResourceMeta.first(id, admin.name(), moment.now()),
                 new SessionSpec(admin.id(), csrfHash, expires));
         moment.resources().list(Type.SESSION).stream()
                 .filter(s -> !s.spec().expiresAt().isAfter(moment.now()) && !s.id().equals(id))

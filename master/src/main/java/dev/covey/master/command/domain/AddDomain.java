@@ -12,7 +12,7 @@ import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
@@ -46,7 +46,7 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
         ElasticSpec elastic =
                 of.spec()
                         .elastic()
-                        .filter(ElasticSpec::isFronted)
+                        .filter(ElasticSpec::usesWorkerBalancers)
                         .orElseThrow(
                                 () ->
                                         Expect.conflict(
@@ -54,22 +54,22 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                                                 "Expected an elastic cluster that is load-balanced"
                                                     + " by workers: a cloud's load balancer has its"
                                                     + " own domains, and a VPN needs none."));
-        ElasticSpec.Entrance entrance = elastic.entrance();
+        ElasticSpec.ListenerSpec spec = elastic.entrance();
         boolean answers =
-                entrance.protocol() == ElasticSpec.Entrance.Protocol.HTTP
-                        && entrance.port().orElseThrow() == HTTP;
+                spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
+                        && spec.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {
             throw Expect.conflict(
                     "no_http",
                     "Expected HTTP on port 80 for the ACME challenge, but cluster '%s' has port %d. Provide a certificate with --cert and --key."
-                            .formatted(of.name(), entrance.port().orElseThrow()));
+                            .formatted(of.name(), spec.port().orElseThrow()));
         }
         EntrancePorts.mustBeFree(moment.resources(), of.id(), elastic, true);
         Draft draft =
                 moment.draft()
                         .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                         .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
-                        .create(Meta.first(id, name, moment.now()), domain);
+                        .create(ResourceMeta.first(id, name, moment.now()), domain);
         if (DomainAccount.of(moment.resources().view()).isEmpty()) {
             account.ifPresent(made -> draft.expect(DomainAccount.ROW, 0).put(made.put()));
         }

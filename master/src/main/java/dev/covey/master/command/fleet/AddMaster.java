@@ -9,7 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -46,8 +46,8 @@ public record AddMaster(String node, String operation) implements Command {
         Draft draft = moment.draft();
         if (!old.spec().master()) {
             check(resources, old);
-            Set<Role> roles = new HashSet<>(old.spec().roles());
-            roles.add(Role.MASTER);
+            Set<NodeRole> roles = new HashSet<>(old.spec().roles());
+            roles.add(NodeRole.MASTER);
             draft.update(old, old.meta().next(), old.spec().withRoles(roles));
             draft.expectUnchanged(Key.specPrefix(Kind.NODE));
         } else if (old.spec().observer()) {
@@ -57,9 +57,9 @@ public record AddMaster(String node, String operation) implements Command {
     }
 
     /** Returns the node's roles without the observer role. */
-    public static Set<Role> voting(NodeSpec observer) {
-        Set<Role> roles = new HashSet<>(observer.roles());
-        roles.remove(Role.OBSERVER);
+    public static Set<NodeRole> voting(NodeSpec observer) {
+        Set<NodeRole> roles = new HashSet<>(observer.roles());
+        roles.remove(NodeRole.OBSERVER);
         return roles;
     }
 

@@ -8,7 +8,7 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.x509.Fingerprint;
 import dev.covey.runtime.resource.Draft;
@@ -51,7 +51,7 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
         JoinStringStatus status = invitation.status();
         List<JoinRequest> requests = new ArrayList<>(standing(status, moment.now()));
         requests.add(request(moment, invitation.string().spec().expiresAt()));
-        draft.status(key, status.asking(requests));
+        draft.status(key, status.withRequests(requests));
         draft.event(
                 Ordered.id(moment.now(), moment.ids()),
                 moment.now(),
@@ -64,19 +64,19 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
     private List<JoinRequest> standing(JoinStringStatus status, Instant now) {
         List<JoinRequest> others =
                 status.requests().stream()
-                        .filter(r -> r.standsAt(now) && !r.keyPin().equals(joiner.keyPin()))
+                        .filter(r -> r.isValidAt(now) && !r.keyPin().equals(joiner.keyPin()))
                         .toList();
-        if (others.size() >= JoinStringStatus.MOST_REQUESTS) {
+        if (others.size() >= JoinStringStatus.MAX_REQUESTS) {
             throw Expect.conflict(
                     "too_many_requests",
                     "Expected fewer than %d pending requests for one join string. Ask an administrator to approve or reject them, or create another join string."
-                            .formatted(JoinStringStatus.MOST_REQUESTS));
+                            .formatted(JoinStringStatus.MAX_REQUESTS));
         }
         return others;
     }
 
     private JoinRequest request(Moment moment, Instant stringExpires) {
-        Instant latest = moment.now().plus(JoinRequest.LASTS);
+        Instant latest = moment.now().plus(JoinRequest.LIFETIME);
         return new JoinRequest(
                 joiner.id(),
                 joiner.name(),
@@ -95,7 +95,7 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
 
     private String sentence() {
         String roles =
-                joiner.roles().stream().sorted().map(Words::of).collect(Collectors.joining(","));
+                joiner.roles().stream().sorted().map(EnumNames::of).collect(Collectors.joining(","));
         return "A machine at %s asks to join as %s%s; its key is %s. Approve or reject it."
                 .formatted(
                         from(),

@@ -12,7 +12,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordRule;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
 
     private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
         String to = wish.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
-        Sealed passphrase =
+        SealedSecret passphrase =
                 wish.passphrase()
                         .map(text -> sealed(row, text))
                         .or(() -> was.map(BackupSchedule::passphrase))
@@ -95,7 +95,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
                 access);
     }
 
-    private Sealed sealed(String row, String passphrase) {
+    private SealedSecret sealed(String row, String passphrase) {
         PasswordRule.check(passphrase);
         return seals.seal(row + BackupSchedule.PASSPHRASE, passphrase);
     }
@@ -105,7 +105,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
         String region =
                 bucket.region()
                         .or(() -> was.map(BucketAccess::region))
-                        .orElse(BackupSchedule.USUAL_REGION);
+                        .orElse(BackupSchedule.DEFAULT_REGION);
         return new BucketAccess(
                 bucket.endpoint()
                         .or(() -> was.map(BucketAccess::endpoint))

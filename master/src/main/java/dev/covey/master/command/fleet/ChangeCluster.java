@@ -10,7 +10,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -58,7 +58,7 @@ public record ChangeCluster(
                                     electionTimeoutMillis.or(own::electionTimeoutMillis));
                     case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
                 };
-        Meta next = labels.of(old.meta().named(name.orElse(old.name())));
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {
             draft.update(old, next.next(), spec);

@@ -6,12 +6,12 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Draft;
 import java.util.OptionalLong;
 
@@ -42,7 +42,7 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         if (!spec.links().equals(old.spec().links())) {
             Place.mustBeFree(moment.resources(), old.id(), spec);
         }
-        Meta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
+        ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             draft.update(old, next.next(), spec);
@@ -53,6 +53,6 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
         return Drafted.of(
                 draft,
                 old.key(),
-                "name " + next.name() + ", availability " + Words.of(spec.availability()));
+                "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
     }
 }

@@ -42,7 +42,7 @@ public record DecideJoin(String joinString, String request, boolean approved) im
         JoinStringStatus status = string.status().orElse(JoinStringStatus.NONE);
         JoinRequest asked =
                 status.requests().stream()
-                        .filter(r -> r.id().equals(request) && r.standsAt(moment.now()))
+                        .filter(r -> r.id().equals(request) && r.isValidAt(moment.now()))
                         .findFirst()
                         .orElseThrow(
                                 () ->
@@ -62,7 +62,7 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                 status.requests().stream()
                         .map(r -> r.equals(asked) ? r.decided(decision, by) : r)
                         .toList();
-        draft.status(string.key(), status.asking(requests));
+        draft.status(string.key(), status.withRequests(requests));
         draft.event(
                 Ordered.id(moment.now(), moment.ids()),
                 moment.now(),

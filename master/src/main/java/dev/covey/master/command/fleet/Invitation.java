@@ -80,7 +80,7 @@ record Invitation(
 
     /** Returns the machine's unexpired join request, if any. */
     Optional<JoinRequest> request(Joiner joiner, Instant now) {
-        return status().requestOf(joiner.keyPin()).filter(r -> r.standsAt(now));
+        return status().requestOf(joiner.keyPin()).filter(r -> r.isValidAt(now));
     }
 
     private static ProblemException rejected(JoinRequest request) {

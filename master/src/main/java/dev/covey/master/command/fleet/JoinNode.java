@@ -8,7 +8,7 @@ import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
@@ -108,11 +108,11 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         checkPlace(resources, invitation);
         checkName(resources, invitation);
         Draft draft = moment.draft();
-        Meta meta = node(moment, invitation, draft);
+        ResourceMeta meta = node(moment, invitation, draft);
         JoinStringStatus status = invitation.status().with(meta.id());
         draft.status(
                 invitation.string().key(),
-                status.asking(
+                status.withRequests(
                         status.requests().stream()
                                 .filter(r -> !r.keyPin().equals(joiner.keyPin()))
                                 .toList()));
@@ -123,15 +123,15 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                 "name " + meta.name() + ", join string " + invitation.string().name());
     }
 
-    private Meta node(Moment moment, Invitation invitation, Draft draft) {
+    private ResourceMeta node(Moment moment, Invitation invitation, Draft draft) {
         Optional<Resource<NodeSpec, NodeStatus>> earlier = invitation.earlier();
         if (earlier.isEmpty()) {
-            Meta meta = Meta.first(joiner.id(), freeName(moment.resources()), moment.now());
+            ResourceMeta meta = ResourceMeta.first(joiner.id(), freeName(moment.resources()), moment.now());
             draft.create(meta, joiner.spec());
             return meta;
         }
         Resource<NodeSpec, NodeStatus> node = earlier.get();
-        Meta meta =
+        ResourceMeta meta =
                 joiner.name().isEmpty()
                         ? node.meta().next()
                         : node.meta().next().named(joiner.name());

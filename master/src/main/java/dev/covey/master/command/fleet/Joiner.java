@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Ports;
-import dev.covey.model.Role;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import java.util.List;
 import java.util.Set;
 
@@ -17,11 +17,11 @@ import java.util.Set;
 public record Joiner(
         String id,
         String name,
-        Set<Role> roles,
+        Set<NodeRole> roles,
         String zone,
-        List<Link> links,
+        List<NodeLink> links,
         String publicAddress,
-        Ports ports,
+        NodePorts ports,
         String keyPin) {
 
     public Joiner {

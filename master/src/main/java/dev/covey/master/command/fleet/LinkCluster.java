@@ -6,14 +6,14 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -38,7 +38,7 @@ public record LinkCluster(
         String operation,
         String cluster,
         String name,
-        List<Endpoint> addresses,
+        List<HostPort> addresses,
         String caDigest,
         String token,
         Seals seals)
@@ -53,7 +53,7 @@ public record LinkCluster(
     private static final int MOST = 100;
 
     public LinkCluster {
-        Check.id("cluster", cluster);
+        FieldChecks.id("cluster", cluster);
         addresses = List.copyOf(addresses);
     }
 
@@ -94,7 +94,7 @@ public record LinkCluster(
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> draft.update(was, was.meta().named(name).next(), spec),
-                () -> draft.create(Meta.first(cluster, name, moment.now()), spec));
+                () -> draft.create(ResourceMeta.first(cluster, name, moment.now()), spec));
         return Drafted.of(
                 draft,
                 new Key(Kind.OPERATION, operation),

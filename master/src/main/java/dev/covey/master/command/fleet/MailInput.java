@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.MailSettings;
 import dev.covey.model.MailSettings.Security;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,7 +28,7 @@ public record MailInput(
     public MailInput {
         password.ifPresent(
                 given ->
-                        Check.that(
+                        FieldChecks.that(
                                 !given.isEmpty()
                                         && given.length() <= LONGEST_PASSWORD
                                         && given.chars().noneMatch(Character::isISOControl),
@@ -41,8 +41,8 @@ public record MailInput(
      * Returns the new settings. The stored password is kept only for the same login, so it cannot
      * be redirected to another server.
      */
-    MailSettings after(Optional<MailSettings> before, Function<String, Sealed> seal) {
-        Optional<Sealed> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
+    MailSettings after(Optional<MailSettings> before, Function<String, SealedSecret> seal) {
+        Optional<SealedSecret> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
         return new MailSettings(
                 server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to);
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Labels;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
 public record NodeInput(
         Optional<String> name,
         Optional<String> zone,
-        Optional<List<Link>> links,
+        Optional<List<NodeLink>> links,
         Optional<String> publicAddress,
         Optional<Integer> coefficientMilli,
         Optional<NodeSpec.Availability> availability,
@@ -72,7 +72,7 @@ public record NodeInput(
         return goes ? was.withLinks(links.get()).address() : was.publicAddress();
     }
 
-    private static boolean dials(List<Link> links, String address) {
+    private static boolean dials(List<NodeLink> links, String address) {
         return links.stream().anyMatch(link -> link.address().equals(address));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Expect;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -24,7 +24,7 @@ final class Place {
             boolean apart =
                     node.id().equals(self)
                             || node.spec().ports().agents() != wanted.ports().agents();
-            Optional<Link> shared = apart ? Optional.empty() : shared(wanted, node.spec());
+            Optional<NodeLink> shared = apart ? Optional.empty() : shared(wanted, node.spec());
             if (shared.isPresent()) {
                 throw Expect.conflict(
                         "address_taken",
@@ -35,7 +35,7 @@ final class Place {
         }
     }
 
-    private static Optional<Link> shared(NodeSpec wanted, NodeSpec there) {
+    private static Optional<NodeLink> shared(NodeSpec wanted, NodeSpec there) {
         return wanted.links().stream()
                 .filter(
                         link ->

@@ -9,7 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import java.util.HashSet;
@@ -52,10 +52,10 @@ public record RemoveMaster(String node, String operation) implements Command {
         Draft draft = moment.draft();
         if (old.spec().master()) {
             DeleteNode.check(moment.resources(), old, operation);
-            Set<Role> roles = new HashSet<>(old.spec().roles());
-            roles.remove(Role.MASTER);
-            roles.remove(Role.OBSERVER);
-            roles.add(Role.WORKER);
+            Set<NodeRole> roles = new HashSet<>(old.spec().roles());
+            roles.remove(NodeRole.MASTER);
+            roles.remove(NodeRole.OBSERVER);
+            roles.add(NodeRole.WORKER);
             draft.update(old, old.meta().next(), old.spec().withRoles(roles));
             draft.expectUnchanged(Key.specPrefix(Kind.NODE));
         }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ContainerSpec;
-import dev.covey.model.InstanceSpec.Wish;
+import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -19,53 +19,53 @@ final class Affinity {
     private Affinity() {}
 
     /** Validates the constraints and returns them with node names resolved to ids. */
-    static Wish feasible(Resources resources, Wish wish) {
-        Wish found = preferring(resources, wish.node().isEmpty() ? wish : at(resources, wish));
-        if (!wish.together().isEmpty()) {
+    static Placement feasible(Resources resources, Placement placement) {
+        Placement found = preferring(resources, placement.node().isEmpty() ? placement : at(resources, placement));
+        if (!placement.together().isEmpty()) {
             resources.list(Type.CONTAINER).stream()
-                    .filter(other -> other.spec().wish().together().equals(wish.together()))
+                    .filter(other -> other.spec().wish().together().equals(placement.together()))
                     .forEach(other -> agree(found, other));
         }
         return found;
     }
 
-    private static Wish at(Resources resources, Wish wish) {
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, wish.node());
-        Check.that(node.spec().worker(), "node", "a worker", node.name());
+    private static Placement at(Resources resources, Placement placement) {
+        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.node());
+        FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
         String zone = node.spec().zone();
-        Check.that(
-                wish.zone().isEmpty() || wish.zone().equals(zone),
+        FieldChecks.that(
+                placement.zone().isEmpty() || placement.zone().equals(zone),
                 "zone",
                 "that of node " + node.name() + (zone.isEmpty() ? ", which has none" : ": " + zone),
-                wish.zone());
-        return new Wish(node.id(), wish.zone(), wish.apart(), wish.together(), wish.prefer());
+                placement.zone());
+        return new Placement(node.id(), placement.zone(), placement.apart(), placement.together(), placement.prefer());
     }
 
-    private static Wish preferring(Resources resources, Wish wish) {
-        if (wish.prefer().isEmpty()) {
-            return wish;
+    private static Placement preferring(Resources resources, Placement placement) {
+        if (placement.prefer().isEmpty()) {
+            return placement;
         }
         // The first instance of an affinity group determines where the others run.
-        Check.that(
-                wish.node().isEmpty() && wish.together().isEmpty(),
+        FieldChecks.that(
+                placement.node().isEmpty() && placement.together().isEmpty(),
                 "prefer",
                 "none with node or together",
-                wish.prefer());
-        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, wish.prefer());
-        Check.that(node.spec().worker(), "prefer", "a worker", node.name());
-        return new Wish("", wish.zone(), wish.apart(), wish.together(), node.id());
+                placement.prefer());
+        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.prefer());
+        FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
+        return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());
     }
 
-    private static void agree(Wish wish, Resource<ContainerSpec, InstanceStatus> other) {
-        Wish its = other.spec().wish();
+    private static void agree(Placement placement, Resource<ContainerSpec, InstanceStatus> other) {
+        Placement its = other.spec().wish();
         String like = "compatible with instance " + other.name();
-        Check.that(agree(wish.node(), its.node()), "node", like, "another node");
-        Check.that(agree(wish.zone(), its.zone()), "zone", like, wish.zone());
-        Check.that(
-                wish.apart().isEmpty() || !wish.apart().equals(its.apart()),
+        FieldChecks.that(agree(placement.node(), its.node()), "node", like, "another node");
+        FieldChecks.that(agree(placement.zone(), its.zone()), "zone", like, placement.zone());
+        FieldChecks.that(
+                placement.apart().isEmpty() || !placement.apart().equals(its.apart()),
                 "apart",
                 like,
-                wish.apart());
+                placement.apart());
     }
 
     private static boolean agree(String one, String other) {

@@ -7,16 +7,16 @@ import dev.covey.master.command.Labels;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.rows.ElasticState;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public record ChangeElastic(
                                 secrets.after(
                                         Optional.of(was.member()), old.key().specRow(), seals),
                                 Optional.of(was));
-        Check.that(cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
+        FieldChecks.that(cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
         Optional<ElasticState> state = ElasticState.of(moment.resources().view(), cluster);
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);
@@ -80,7 +80,7 @@ public record ChangeElastic(
                 cluster,
                 spec,
                 EntrancePorts.isSecure(moment.resources(), cluster));
-        Meta next = labels.of(old.meta().named(name.orElse(old.name())));
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         boolean replaced =
                 spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
                         && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
@@ -108,7 +108,7 @@ public record ChangeElastic(
      *
      * @param fields the patch; only scaling fields have an effect
      */
-    public static Scale tried(ElasticSpec was, ObjectNode fields) {
+    public static ScalingPolicy tried(ElasticSpec was, ObjectNode fields) {
         return ElasticForm.of(was).merged(fields).scale();
     }
 

@@ -7,7 +7,7 @@ import dev.covey.master.command.Labels;
 import dev.covey.master.command.Moment;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public record ChangeInstance(
             OnWorker.expect(old);
         }
         InstanceSpec spec = old.spec().running(running.orElse(old.spec().running()));
-        Meta next = labels.of(old.meta().named(name.orElse(old.name())));
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             draft.update(old, next.next(), spec);

@@ -29,7 +29,7 @@ public record CompleteImage(String image) implements Command {
         var old = moment.resources().need(Type.IMAGE, image);
         Draft draft = moment.draft();
         if (!old.spec().whole()) {
-            draft.update(old, old.spec().arrived());
+            draft.update(old, old.spec().asUploaded());
         }
         return Drafted.of(draft, old.key(), "name " + old.name());
     }

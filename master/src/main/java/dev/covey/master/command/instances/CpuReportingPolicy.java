@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.Sealed;
-import dev.covey.model.Setting.CpuReporting;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.LaunchSettings.CpuReporting;
 import java.util.Optional;
 
 /** Decides whether the new servers of a cluster in a cloud get the CPU reporter. */
@@ -15,7 +15,7 @@ final class CpuReportingPolicy {
 
     /** A cluster keeps the reporter once it has it: removing it would cause a needless roll-out. */
     static CpuReporting choose(
-            ElasticForm form, Optional<Sealed> userData, Optional<ElasticSpec> before) {
+            ElasticForm form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
         boolean needed = form.scaleBy().equals("cpu") && form.maxSize() > form.minSize();
         boolean present =
                 before.filter(
@@ -27,7 +27,7 @@ final class CpuReportingPolicy {
         if (!form.vpnRoute().isEmpty() || !(needed || present)) {
             return CpuReporting.NONE;
         }
-        Check.that(
+        FieldChecks.that(
                 userData.filter(data -> data.box().length() > MAX_SEALED_LENGTH).isEmpty(),
                 "userData",
                 "at most 32 KiB for servers that report their CPU usage",

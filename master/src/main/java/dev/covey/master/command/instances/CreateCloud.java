@@ -6,7 +6,7 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 
 /**
  * Registers an OpenStack cloud.
@@ -28,7 +28,7 @@ public record CreateCloud(String id, String name, CloudSpec cloud) implements Co
     @Override
     public Drafted draft(Moment moment) {
         return Drafted.of(
-                moment.draft().create(Meta.first(id, name, moment.now()), cloud),
+                moment.draft().create(ResourceMeta.first(id, name, moment.now()), cloud),
                 new Key(Kind.CLOUD, id),
                 "name " + name);
     }

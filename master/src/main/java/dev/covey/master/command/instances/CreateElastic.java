@@ -9,7 +9,7 @@ import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.resource.Draft;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public record CreateElastic(
         EntrancePorts.mustBeFree(moment.resources(), cluster, spec, false);
         Draft draft = following(operation, name, cluster, spec).draft(moment).draft();
         draft.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                .create(Meta.first(cluster, name, moment.now()), new ElasticClusterSpec(spec));
+                .create(ResourceMeta.first(cluster, name, moment.now()), new ElasticClusterSpec(spec));
         return Drafted.of(draft, new Key(Kind.OPERATION, operation), "name " + name);
     }
 

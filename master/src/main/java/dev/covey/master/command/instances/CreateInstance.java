@@ -12,11 +12,11 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
@@ -41,7 +41,7 @@ public record CreateInstance(
         List<String> command,
         Map<String, Optional<String>> environment,
         List<PublishedPort> ports,
-        InstanceSpec.Wish wish,
+        InstanceSpec.Placement wish,
         InstanceClass instanceClass,
         Given given,
         String userData,
@@ -70,9 +70,9 @@ public record CreateInstance(
     public Drafted draft(Moment moment) {
         Resource<ImageSpec, NoStatus> of = Images.whole(moment.resources(), image);
         Resource<FlavorSpec, NoStatus> size = moment.resources().find(Type.FLAVOR, flavor);
-        Meta meta = moment.fresh(name);
+        ResourceMeta meta = moment.fresh(name);
         Key key = new Key(Kind.INSTANCE, meta.id());
-        Setting setting = setting(moment.resources(), key);
+        LaunchSettings setting = setting(moment.resources(), key);
         InstanceSpec spec =
                 new ContainerSpec(
                         of.id(),
@@ -94,7 +94,7 @@ public record CreateInstance(
     }
 
     /** Keeps concurrent creations from getting the same address or conflicting constraints. */
-    private Draft expecting(Moment moment, Setting setting) {
+    private Draft expecting(Moment moment, LaunchSettings setting) {
         Draft draft = moment.draft();
         if (!setting.network().isEmpty()) {
             draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
@@ -107,8 +107,8 @@ public record CreateInstance(
                 : draft.expectUnchanged(Key.specPrefix(Kind.KEYPAIR));
     }
 
-    private Setting setting(Resources resources, Key key) {
-        Setting setting =
+    private LaunchSettings setting(Resources resources, Key key) {
+        LaunchSettings setting =
                 given.setting(
                         resources,
                         Optional.of(userData)

@@ -9,7 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Subnet;
+import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  *
  * @param range its addresses; absent to choose a free range
  */
-public record CreateNetwork(String name, Optional<Subnet> range) implements Command {
+public record CreateNetwork(String name, Optional<PrivateSubnet> range) implements Command {
 
     /** Seldom used by providers for their own private networks. */
     private static final int FIRST = 200;
@@ -40,7 +40,7 @@ public record CreateNetwork(String name, Optional<Subnet> range) implements Comm
     @Override
     public Drafted draft(Moment moment) {
         List<Resource<NetworkSpec, NoStatus>> others = moment.resources().list(Type.NETWORK);
-        Subnet chosen = range.orElseGet(() -> free(others));
+        PrivateSubnet chosen = range.orElseGet(() -> free(others));
         overlapping(others, chosen)
                 .ifPresent(
                         other -> {
@@ -58,9 +58,9 @@ public record CreateNetwork(String name, Optional<Subnet> range) implements Comm
                 "name %s, range %s".formatted(name, chosen));
     }
 
-    private static Subnet free(List<Resource<NetworkSpec, NoStatus>> others) {
+    private static PrivateSubnet free(List<Resource<NetworkSpec, NoStatus>> others) {
         return IntStream.rangeClosed(FIRST, LAST)
-                .mapToObj(number -> Subnet.parse("10.%d.0.0/16".formatted(number)))
+                .mapToObj(number -> PrivateSubnet.parse("10.%d.0.0/16".formatted(number)))
                 .filter(range -> overlapping(others, range).isEmpty())
                 .findFirst()
                 .orElseThrow(
@@ -72,7 +72,7 @@ public record CreateNetwork(String name, Optional<Subnet> range) implements Comm
     }
 
     private static Optional<Resource<NetworkSpec, NoStatus>> overlapping(
-            List<Resource<NetworkSpec, NoStatus>> others, Subnet range) {
+            List<Resource<NetworkSpec, NoStatus>> others, PrivateSubnet range) {
         return others.stream().filter(o -> o.spec().subnet().overlaps(range)).findFirst();
     }
 }

@@ -5,13 +5,13 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
-import dev.covey.model.Spec;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.ResourceSpec;
 
 /**
  * Creates a resource that instances depend on: a flavor, a keypair, or an image awaiting upload.
  */
-public record CreatePart(String name, Spec part) implements Command {
+public record CreatePart(String name, ResourceSpec part) implements Command {
 
     @Override
     public Kind kind() {
@@ -25,7 +25,7 @@ public record CreatePart(String name, Spec part) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Meta meta = moment.fresh(name);
+        ResourceMeta meta = moment.fresh(name);
         return Drafted.of(
                 moment.draft().create(meta, part), new Key(kind(), meta.id()), "name " + name);
     }

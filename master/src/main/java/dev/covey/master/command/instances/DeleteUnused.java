@@ -11,7 +11,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
+import dev.covey.model.ResourceSpec;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.OptionalLong;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param name id or name
  * @param revision the expected revision, if any
  */
-public record DeleteUnused<S extends Spec>(
+public record DeleteUnused<S extends ResourceSpec>(
         Type<S, NoStatus> type,
         Function<InstanceSpec, String> part,
         String name,

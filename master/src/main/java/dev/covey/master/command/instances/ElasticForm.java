@@ -1,24 +1,24 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.api.http.MergePatch;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.Entrance;
+import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +35,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param backendNetwork that its instances are in; empty for none, in a cloud for its usual one
  * @param keypair whose key can log in to them; of the cloud if it runs there
  * @param maxSize 0 for the same as {@code minSize}
- * @param scaleBy as {@link Scale#scaleBy}
+ * @param scaleBy as {@link ScalingPolicy#scaleBy}
  * @param fixedSize a fixed instance count; 0 to autoscale
  * @param dnsName see {@link ElasticSpec}
  * @param bastionImage id or name; empty for that of the others
  * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
  * @param masquerade and {@code blockTorrents} of these inbounds
- * @param schedules as {@link dev.covey.model.Period} writes them
+ * @param schedules as {@link dev.covey.model.ScalingWindow} writes them
  * @param instancePort 0 for the same as {@code port}
  */
 @MergePatch
@@ -109,7 +109,7 @@ public record ElasticForm(
                     0,
                     "http",
                     "",
-                    Entrance.TLS,
+                    ListenerSpec.TLS,
                     false,
                     60,
                     ClientPolicy.DEFAULT.requestTimeoutSeconds(),
@@ -149,7 +149,7 @@ public record ElasticForm(
                 spec.scale().periods(),
                 spec.entrance().port().orElse(0),
                 spec.entrance().inside().orElse(0),
-                Words.of(spec.entrance().protocol()),
+                EnumNames.of(spec.entrance().protocol()),
                 spec.entrance().healthPath(),
                 spec.entrance().tlsPort(),
                 spec.entrance().onlyTls(),
@@ -165,7 +165,7 @@ public record ElasticForm(
                 spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::blockTorrents).orElse(false),
                 new Replacing(
-                        Words.of(spec.rollout().mode()),
+                        EnumNames.of(spec.rollout().mode()),
                         spec.rollout().surge(),
                         spec.rollout().readySeconds(),
                         spec.rollout().canary(),
@@ -209,17 +209,17 @@ public record ElasticForm(
                 member,
                 version,
                 scale(),
-                new Entrance(
+                new ListenerSpec(
                         usedPort(),
                         instancePort == 0 ? usedPort() : OptionalInt.of(instancePort),
-                        Words.parse("protocol", protocol, Entrance.Protocol.class),
+                        EnumNames.parse("protocol", protocol, ListenerSpec.Protocol.class),
                         healthPath,
                         tlsPort,
                         onlyTls,
                         drainSeconds,
                         clients()),
                 new Rollout(
-                        Words.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
+                        EnumNames.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
                         rollout.maxSurge(),
                         rollout.minReady(),
                         rollout.canary(),
@@ -233,7 +233,7 @@ public record ElasticForm(
     private ClientPolicy clients() {
         ClientPolicy clients =
                 new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
-        Check.that(
+        FieldChecks.that(
                 clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
                 cloud.isEmpty() ? "vpnRoute" : "cloud",
                 "none with requestTimeoutSeconds, maxConnectionsPerClient or trustedProxies, which"
@@ -246,8 +246,8 @@ public record ElasticForm(
         if (vpnRoute.isEmpty()) {
             return Optional.empty();
         }
-        Check.that(scaleBy.equals("cpu"), "scaleBy", "cpu with vpnRoute", scaleBy);
-        Check.that(command.isEmpty(), "command", "none with vpnRoute", "one");
+        FieldChecks.that(scaleBy.equals("cpu"), "scaleBy", "cpu with vpnRoute", scaleBy);
+        FieldChecks.that(command.isEmpty(), "command", "none with vpnRoute", "one");
         return Optional.of(
                 new ElasticSpec.Vpn(
                         resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
@@ -257,8 +257,8 @@ public record ElasticForm(
         if (!createBastion) {
             return Optional.empty();
         }
-        if (member.isAbroad()) {
-            Check.that(
+        if (member.runsInCloud()) {
+            FieldChecks.that(
                     !resources
                             .need(Type.CLOUD, member.setting().cloud())
                             .spec()
@@ -271,7 +271,7 @@ public record ElasticForm(
         String image =
                 bastionImage.isEmpty()
                         ? member.image()
-                        : member.isAbroad()
+                        : member.runsInCloud()
                                 ? bastionImage
                                 : Images.whole(resources, bastionImage).id();
         return Optional.of(
@@ -286,8 +286,8 @@ public record ElasticForm(
     }
 
     /** Returns the scaling settings. */
-    Scale scale() {
-        return Scale.of(
+    ScalingPolicy scale() {
+        return ScalingPolicy.of(
                 minSize,
                 maxSize == 0 ? minSize : maxSize,
                 scaleOutThreshold,
@@ -305,7 +305,7 @@ public record ElasticForm(
                 vpnRoute.isEmpty() ? command : Crew.COMMAND,
                 secrets.environment(),
                 List.of(),
-                new InstanceSpec.Wish("", zone, "", ""),
+                new InstanceSpec.Placement("", zone, "", ""),
                 InstanceClass.REPLICA,
                 new Given(
                                 backendNetwork,
@@ -317,25 +317,25 @@ public record ElasticForm(
     private InstanceSpec abroad(
             Resources resources, ElasticSecrets.Kept secrets, Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
-        Check.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
-        Check.that(
+        FieldChecks.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
+        FieldChecks.that(
                 secrets.environment().isEmpty(),
                 "environment",
                 "none in a cloud: use userData",
                 "one");
-        Check.that(zone.isEmpty(), "zone", "none in a cloud", zone);
-        Check.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
-        Check.that(
+        FieldChecks.that(zone.isEmpty(), "zone", "none in a cloud", zone);
+        FieldChecks.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
+        FieldChecks.that(
                 maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(),
                 "maxProcesses",
                 "none in a cloud",
                 maxProcesses);
-        Check.that(
+        FieldChecks.that(
                 maxSize == 0 || maxSize == minSize || !scaleBy.startsWith("requests:"),
                 "scaleBy",
                 "cpu or connections:N in a cloud, whose load balancer does not count requests",
                 scaleBy);
-        Check.that(
+        FieldChecks.that(
                 vpnRoute.isEmpty() || secrets.userData().isEmpty(),
                 "userData",
                 "none with vpnRoute in a cloud",
@@ -343,7 +343,7 @@ public record ElasticForm(
         return new CloudServerSpec(
                 image,
                 flavor,
-                new Setting(
+                new LaunchSettings(
                         where.id(),
                         backendNetwork.isEmpty() ? where.spec().network() : backendNetwork,
                         "",

@@ -3,7 +3,7 @@ package dev.covey.master.command.instances;
 import dev.covey.master.command.Seals;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
 public record ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
 
     /** The secrets in sealed form. */
-    record Kept(Map<String, Sealed> environment, Optional<Sealed> userData) {}
+    record Kept(Map<String, SealedSecret> environment, Optional<SealedSecret> userData) {}
 
     public ElasticSecrets {
         environment = Map.copyOf(environment);
@@ -30,7 +30,7 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
      * @param row the cluster's row, for which they are sealed
      */
     Kept after(Optional<InstanceSpec> before, String row, Seals seals) {
-        Optional<Sealed> was = before.flatMap(b -> b.setting().userData());
+        Optional<SealedSecret> was = before.flatMap(b -> b.setting().userData());
         return new Kept(
                 Environment.changed(
                         before.flatMap(InstanceSpec::container)

@@ -57,7 +57,7 @@ public final class EntrancePorts {
     }
 
     private static List<Integer> of(ElasticSpec spec, boolean secure) {
-        if (!spec.isFronted()) {
+        if (!spec.usesWorkerBalancers()) {
             return List.of();
         }
         int port = spec.entrance().port().orElseThrow();

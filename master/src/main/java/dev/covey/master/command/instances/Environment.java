@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Seals;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,15 +19,15 @@ final class Environment {
      * @param changes plain values by name; empty removes a variable
      * @param row that they are sealed for
      */
-    static Map<String, Sealed> changed(
-            Map<String, Sealed> before,
+    static Map<String, SealedSecret> changed(
+            Map<String, SealedSecret> before,
             Map<String, Optional<String>> changes,
             String row,
             Seals seals) {
-        Map<String, Sealed> after = new HashMap<>(before);
+        Map<String, SealedSecret> after = new HashMap<>(before);
         changes.forEach(
                 (name, value) -> {
-                    Check.that(
+                    FieldChecks.that(
                             InstanceSpec.isText(value.orElse("")),
                             "environment." + name,
                             "a short text",

@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.ContainerPrivileges;
-import dev.covey.model.Sealed;
-import dev.covey.model.Setting;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
@@ -17,20 +17,20 @@ import java.util.Optional;
 public record Given(String network, String keypair, ContainerPrivileges privileges) {
 
     /** Resolves the names to ids; no address is assigned yet. */
-    Setting setting(Resources resources, Optional<Sealed> userData) {
-        return new Setting(
+    LaunchSettings setting(Resources resources, Optional<SealedSecret> userData) {
+        return new LaunchSettings(
                 "",
                 network.isEmpty() ? "" : resources.find(Type.NETWORK, network).id(),
                 "",
                 keypair.isEmpty() ? "" : resources.find(Type.KEYPAIR, keypair).id(),
                 userData,
                 privileges,
-                Setting.CpuReporting.NONE);
+                LaunchSettings.CpuReporting.NONE);
     }
 
     /** Enforces the clouds' size limit on all user data. */
     static void userData(String text) {
         int bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
-        Check.that(bytes <= Setting.LONGEST_USER_DATA, "userData", "at most 48 KiB", bytes);
+        FieldChecks.that(bytes <= LaunchSettings.MAX_USER_DATA, "userData", "at most 48 KiB", bytes);
     }
 }

@@ -11,9 +11,9 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.runtime.resource.Draft;
@@ -60,8 +60,8 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
         if (!old.spec().running()) {
             JoinSecret secret = JoinSecret.make(moment.ids()::secret);
             JoinStringSpec string =
-                    JoinStringSpec.atOnce(
-                            Set.of(Role.WORKER), secret.hash(), moment.now().plus(LIFE), 1, "");
+                    JoinStringSpec.withoutApproval(
+                            Set.of(NodeRole.WORKER), secret.hash(), moment.now().plus(LIFE), 1, "");
             String id = moment.ids().id();
             String line =
                     QUICKLY
@@ -77,7 +77,7 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
                         case ContainerSpec container ->
                                 container.started(Crew.LINE, seals.seal(row, line));
                     };
-            draft.create(Meta.first(id, "join-" + id.substring(0, 8), moment.now()), string)
+            draft.create(ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now()), string)
                     .update(old, old.meta().next(), invited);
         }
         return Drafted.of(draft, old.key(), "name " + old.name());

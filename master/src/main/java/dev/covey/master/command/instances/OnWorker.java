@@ -12,7 +12,7 @@ public final class OnWorker {
 
     /** Rejects a cloud server, which has no agent. */
     public static void expect(Resource<InstanceSpec, InstanceStatus> instance) {
-        if (instance.spec().isAbroad()) {
+        if (instance.spec().runsInCloud()) {
             throw Expect.conflict(
                     "in_cloud",
                     "Expected instance '%s' to be on a worker, but it is a cloud server. Log in to it with its cluster's keypair."

@@ -4,7 +4,7 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.Map;
@@ -36,14 +36,14 @@ public record StartPull(String id, String image, String reference, String user, 
     private static final int LONGEST = 512;
 
     public StartPull {
-        Check.name("name", image);
-        Check.that(
+        FieldChecks.name("name", image);
+        FieldChecks.that(
                 reference.length() <= LONGEST
                         && reference.matches("[A-Za-z0-9][A-Za-z0-9._:/@\\[\\]-]*"),
                 "reference",
                 "an image such as docker.io/library/nginx:stable",
                 reference);
-        Check.text("user", user, 0, 256);
+        FieldChecks.text("user", user, 0, 256);
         reference = tagged(reference);
     }
 

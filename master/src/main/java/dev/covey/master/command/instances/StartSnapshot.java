@@ -4,7 +4,7 @@ import dev.covey.master.command.Command;
 import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.work.StartOperation;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.Map;
@@ -31,7 +31,7 @@ public record StartSnapshot(String id, String instance, String image) implements
     public static final String IMAGE = "image";
 
     public StartSnapshot {
-        Check.name("name", image);
+        FieldChecks.name("name", image);
     }
 
     @Override
@@ -47,7 +47,7 @@ public record StartSnapshot(String id, String instance, String image) implements
     @Override
     public Drafted draft(Moment moment) {
         var of = moment.resources().find(Type.INSTANCE, instance);
-        boolean isAbroad = of.spec().isAbroad();
+        boolean isAbroad = of.spec().runsInCloud();
         if (!isAbroad) {
             Images.expectFree(moment.resources(), image);
         }

@@ -8,7 +8,7 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -42,7 +42,7 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
         Expect.revision(old, revision);
         Expect.unlocked(moment.resources());
         InboundSpec spec = spec(moment, old);
-        Meta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
+        ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
         Draft draft = moment.draft();
         if (spec.equals(old.spec()) && next.equals(old.meta())) {
             return Drafted.of(draft, old.key(), "nothing");

@@ -6,7 +6,7 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Labels;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
@@ -45,7 +45,7 @@ public record ChangeRoute(
         Expect.revision(old, revision);
         Expect.unlocked(moment.resources());
         RouteSpec spec = new RouteSpec(algorithm.orElse(old.spec().algorithm()));
-        Meta next = labels.of(old.meta().named(name.orElse(old.name())));
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         Draft draft = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             draft.update(old, next.next(), spec);

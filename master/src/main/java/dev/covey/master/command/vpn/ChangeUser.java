@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
@@ -48,8 +48,8 @@ public record ChangeUser(String user, OptionalLong revision, UserInput input) im
                         was.credential(),
                         was.subscription(),
                         was.subscriptionHash());
-        Meta meta = old.meta();
-        Meta next = input.labels().of(meta.named(input.name().orElse(meta.name())));
+        ResourceMeta meta = old.meta();
+        ResourceMeta next = input.labels().of(meta.named(input.name().orElse(meta.name())));
         Draft draft = moment.draft();
         if (!spec.equals(was) || !next.equals(meta)) {
             draft.update(old, next.next(), spec);

@@ -5,12 +5,12 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
-import dev.covey.model.Check;
-import dev.covey.model.Endpoint;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -39,9 +39,9 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
 
     @Override
     public Drafted draft(Moment moment) {
-        Check.that(input.name().isPresent(), "name", "a name", "missing");
-        Check.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
-        Endpoint.parse("masquerade", input.masquerade().orElseThrow(), 443);
+        FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
+        FieldChecks.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
+        HostPort.parse("masquerade", input.masquerade().orElseThrow(), 443);
         Expect.unlocked(moment.resources());
         Resource<NodeSpec, NodeStatus> on = moment.resources().find(Type.NODE, node);
         if (!on.spec().worker()) {
@@ -52,7 +52,7 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
         }
         PortPlan ports = new PortPlan(moment.resources(), on, "");
         int port = input.port().map(ports::free).orElseGet(ports::next);
-        Meta meta = moment.fresh(input.name().orElseThrow());
+        ResourceMeta meta = moment.fresh(input.name().orElseThrow());
         Key key = new Key(Kind.INBOUND, meta.id());
         Draft draft = moment.draft();
         draft.expect(on.key().specRow(), on.revision());

@@ -6,7 +6,7 @@ import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.RouteSpec;
 
 /** Creates a route without inbounds. */
@@ -25,7 +25,7 @@ public record CreateRoute(String name, RouteSpec.Algorithm algorithm) implements
     @Override
     public Drafted draft(Moment moment) {
         Expect.unlocked(moment.resources());
-        Meta meta = moment.fresh(name);
+        ResourceMeta meta = moment.fresh(name);
         return Drafted.of(
                 moment.draft().create(meta, new RouteSpec(algorithm)),
                 new Key(Kind.ROUTE, meta.id()),

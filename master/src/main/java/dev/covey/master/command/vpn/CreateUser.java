@@ -5,10 +5,10 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
 import dev.covey.master.rows.SecretIndex;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Draft;
@@ -52,8 +52,8 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Check.that(input.name().isPresent(), "name", "a name", "missing");
-        Meta meta = moment.fresh(input.name().orElseThrow());
+        FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
+        ResourceMeta meta = moment.fresh(input.name().orElseThrow());
         Key key = new Key(Kind.USER, meta.id());
         Draft draft = moment.draft();
         Optional<Row> last = moment.resources().view().get(LAST_NUMBER);

@@ -1,7 +1,7 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Labels;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Type;
 import dev.covey.pki.join.Cidr;
 import dev.covey.runtime.resource.Resources;
@@ -31,7 +31,7 @@ public record InboundInput(
 
     private static void checkNetwork(String text) {
         Cidr network = Cidr.parse("allowedNetworks", text);
-        Check.that(
+        FieldChecks.that(
                 !network.address().isLinkLocalAddress(),
                 "allowedNetworks",
                 "a range that is not link-local, where clouds serve the machine's credentials",

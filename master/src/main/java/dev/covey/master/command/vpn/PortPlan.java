@@ -1,12 +1,12 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Expect;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -29,7 +29,7 @@ public final class PortPlan {
      */
     public PortPlan(Resources resources, Resource<NodeSpec, NodeStatus> node, String except) {
         this.node = node;
-        Ports ports = node.spec().ports();
+        NodePorts ports = node.spec().ports();
         taken.put(ports.https(), "HTTPS");
         if (node.spec().master()) {
             taken.put(ports.agents(), "agents");
@@ -48,7 +48,7 @@ public final class PortPlan {
 
     /** Refuses a port that is taken. */
     public int free(int port) {
-        Check.port("port", port);
+        FieldChecks.port("port", port);
         String by = taken.get(port);
         if (by != null) {
             throw Expect.conflict(
@@ -63,7 +63,7 @@ public final class PortPlan {
     int next() {
         int port = node.spec().ports().inbound();
         while (taken.containsKey(port) && port < 65535) {
-            port = port < 1024 ? Ports.DEFAULT_BASE + 6 : port + 1;
+            port = port < 1024 ? NodePorts.DEFAULT_BASE + 6 : port + 1;
         }
         return free(port);
     }

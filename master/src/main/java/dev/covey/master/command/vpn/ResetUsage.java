@@ -33,7 +33,7 @@ public record ResetUsage(String user) implements Command {
         Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
         UserSpec was = old.spec();
         long counted = Counter.of(moment.resources().view(), was.number()).weighted();
-        UserSpec spec = was.countedFrom(counted);
+        UserSpec spec = was.withUsageOffset(counted);
         Draft draft = moment.draft();
         if (!spec.equals(was)) {
             draft.update(old, spec);

@@ -34,7 +34,7 @@ public record RevokeUser(String user, Seals seals) implements Command {
         Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
         UserSpec was = old.spec();
         Subscription secrets = Subscription.make(old.key(), seals, moment.ids());
-        UserSpec spec = was.holding(secrets.credential(), secrets.token(), secrets.hash());
+        UserSpec spec = was.withSecrets(secrets.credential(), secrets.token(), secrets.hash());
         Draft draft = moment.draft();
         draft.update(old, spec);
         draft.delete(SecretIndex.SUBSCRIPTION.row(was.subscriptionHash()));

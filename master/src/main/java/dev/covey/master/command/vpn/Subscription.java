@@ -2,7 +2,7 @@ package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Seals;
 import dev.covey.model.Key;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.pki.keys.Uuids;
 import dev.covey.pki.token.Tokens;
 import dev.covey.runtime.ids.Ids;
@@ -15,7 +15,7 @@ import dev.covey.runtime.ids.Ids;
  * @param token sealed subscription token
  * @param hash hex SHA-256 of the token
  */
-public record Subscription(Sealed credential, Sealed token, String hash) {
+public record Subscription(SealedSecret credential, SealedSecret token, String hash) {
 
     /** New secrets for a user. */
     public static Subscription make(Key user, Seals seals, Ids ids) {

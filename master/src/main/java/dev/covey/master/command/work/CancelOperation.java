@@ -45,7 +45,7 @@ public record CancelOperation(String operation) implements Command {
         }
         Draft draft = moment.draft();
         if (!was.cancelled()) {
-            draft.update(old, was.stopped());
+            draft.update(old, was.asCancelled());
         }
         return Drafted.of(draft, old.key(), was.type() + " " + was.subject());
     }

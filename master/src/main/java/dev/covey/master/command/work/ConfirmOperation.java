@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
-import dev.covey.model.Confirmation;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -35,7 +35,7 @@ public record ConfirmOperation(String operation, String code, Seals seals) imple
     public Drafted draft(Moment moment) {
         Resource<OperationSpec, OperationStatus> old =
                 moment.resources().find(Type.OPERATION, operation);
-        Confirmation was =
+        ConfirmationCode was =
                 old.spec()
                         .confirmation()
                         .filter(c -> c.isOpen(moment.now()) && !old.spec().cancelled())

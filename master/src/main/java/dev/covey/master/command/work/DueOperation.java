@@ -1,6 +1,6 @@
 package dev.covey.master.command.work;
 
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
 import dev.covey.runtime.control.Situation;
 import dev.covey.runtime.resource.Draft;
@@ -33,7 +33,7 @@ public record DueOperation(String type, String subject, Map<String, String> para
         return situation
                 .draft()
                 .create(
-                        Meta.first(id, type + "-" + id.substring(0, 8), situation.time()),
+                        ResourceMeta.first(id, type + "-" + id.substring(0, 8), situation.time()),
                         OperationSpec.of(type, subject, "schedule", parameters));
     }
 }

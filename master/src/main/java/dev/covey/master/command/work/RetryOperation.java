@@ -9,7 +9,7 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 
 /**
  * Tries an operation again that has failed or was cancelled.
@@ -41,7 +41,7 @@ public record RetryOperation(String operation) implements Command {
             throw Expect.conflict(
                     "not_failed",
                     "Expected an operation that has failed, but '%s' is %s. Wait for it to finish."
-                            .formatted(old.name(), Words.of(state)));
+                            .formatted(old.name(), EnumNames.of(state)));
         }
         if (old.spec().confirmation().isPresent()) {
             throw Expect.conflict(
@@ -50,7 +50,7 @@ public record RetryOperation(String operation) implements Command {
                                     .formatted(old.name())
                             + " Start a new one.");
         }
-        OperationSpec spec = old.spec().again();
+        OperationSpec spec = old.spec().nextAttempt();
         return Drafted.of(moment.draft().update(old, spec), old.key(), "attempt " + spec.attempt());
     }
 }

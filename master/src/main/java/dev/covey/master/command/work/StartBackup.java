@@ -19,7 +19,7 @@ import java.util.Optional;
 public record StartBackup(String id, Optional<String> elsewhere) implements Command {
 
     public StartBackup {
-        elsewhere.ifPresent(to -> BackupSchedule.place("to", to));
+        elsewhere.ifPresent(to -> BackupSchedule.checkDestination("to", to));
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
 import java.util.Map;
 
@@ -36,7 +36,7 @@ public record StartOperation(String id, String type, String subject, Map<String,
 
     @Override
     public Drafted draft(Moment moment) {
-        Meta meta = Meta.first(id, type + "-" + id.substring(0, 8), moment.now());
+        ResourceMeta meta = ResourceMeta.first(id, type + "-" + id.substring(0, 8), moment.now());
         OperationSpec spec = OperationSpec.of(type, subject, moment.actor().name(), parameters);
         return Drafted.of(
                 moment.draft().create(meta, spec),

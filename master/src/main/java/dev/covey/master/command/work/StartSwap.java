@@ -5,11 +5,11 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Expect;
 import dev.covey.master.command.Moment;
 import dev.covey.master.command.Seals;
-import dev.covey.model.Confirmation;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
@@ -54,12 +54,12 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
         Resource<NodeSpec, NodeStatus> to = resources.find(Type.NODE, node);
         Resource<NodeSpec, NodeStatus> old = resources.need(Type.NODE, from);
         check(to);
-        Meta meta =
-                Meta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), moment.now());
+        ResourceMeta meta =
+                ResourceMeta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), moment.now());
         Key key = new Key(Kind.OPERATION, id);
         String code = RandomText.of(moment.ids()::secret, DIGITS, CODE_LENGTH);
-        Confirmation confirmation =
-                Confirmation.of(seals.seal(key.specRow(), code), moment.now().plus(CODE_LIVES));
+        ConfirmationCode confirmation =
+                ConfirmationCode.of(seals.seal(key.specRow(), code), moment.now().plus(CODE_LIVES));
         OperationSpec spec =
                 new OperationSpec(
                         OperationSpec.MASTER_SWAP,

@@ -72,7 +72,7 @@ public final class DnsNameController implements Controller {
         view.list(PublishedName.ROW).stream().map(Row::key).forEach(keys::add);
         new Resources(view)
                 .list(Type.CLUSTER).stream()
-                        .filter(c -> c.spec().elastic().filter(e -> !e.isAbroad()).isPresent())
+                        .filter(c -> c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
                         .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
         return keys;
     }

@@ -6,7 +6,7 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -52,6 +52,6 @@ final class Digest {
         String warnings =
                 status.warnings().stream().map(w -> "- " + w + "\n").collect(Collectors.joining());
         return "\nThe cluster is %s. %s\n%s"
-                .formatted(Words.of(status.state()), status.why(), warnings);
+                .formatted(EnumNames.of(status.state()), status.why(), warnings);
     }
 }

@@ -9,7 +9,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
@@ -70,11 +70,11 @@ public final class StackController implements Controller {
         return keys(view);
     }
 
-    private static Optional<Setting> place(Resource<ClusterSpec, ClusterStatus> cluster) {
+    private static Optional<LaunchSettings> place(Resource<ClusterSpec, ClusterStatus> cluster) {
         return cluster.spec()
                 .elastic()
                 .map(elastic -> elastic.member().setting())
-                .filter(Setting::isAbroad);
+                .filter(LaunchSettings::runsInCloud);
     }
 
     @Override

@@ -16,7 +16,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Output;
 import dev.covey.runtime.control.Plan;
@@ -100,7 +100,7 @@ public final class ClusterController implements Controller {
         draft.status(cluster.key(), now);
         tell(situation, draft, cluster, now);
         String why = now.why().isEmpty() ? "" : ": " + now.why();
-        return Plan.of(draft, "the cluster is " + Words.of(now.state()) + why);
+        return Plan.of(draft, "the cluster is " + EnumNames.of(now.state()) + why);
     }
 
     /** Names a node that holds the database and has reported that it cannot write. */
@@ -160,7 +160,7 @@ public final class ClusterController implements Controller {
             boolean bad = now.state() == State.DEGRADED;
             Severity severity = bad ? Severity.WARNING : Severity.NOTICE;
             String text =
-                    "The cluster is %s. %s".formatted(Words.of(now.state()), now.why()).strip();
+                    "The cluster is %s. %s".formatted(EnumNames.of(now.state()), now.why()).strip();
             situation.event(draft, new EventSpec(severity, "cluster_state", subject, text));
         }
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());

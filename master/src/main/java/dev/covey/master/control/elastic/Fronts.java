@@ -4,14 +4,14 @@ import dev.covey.master.control.elastic.ElasticController.Belongings;
 import dev.covey.master.rows.DomainAccount;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.ElasticSpec.Entrance;
-import dev.covey.model.Endpoint;
+import dev.covey.model.ElasticSpec.ListenerSpec;
+import dev.covey.model.HostPort;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.LoadBalancerSpec.Member;
-import dev.covey.model.LoadBalancerSpec.Shown;
-import dev.covey.model.Meta;
+import dev.covey.model.LoadBalancerSpec.ServedDomain;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
@@ -40,7 +40,7 @@ record Fronts(
      * @param leaving ids of draining instances
      * @param gone ids of instances being deleted
      */
-    boolean settle(Entrance entrance, Set<String> leaving, Set<String> gone) {
+    boolean settle(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
         List<Member> members =
                 all.members().stream()
                         .filter(i -> !gone.contains(i.id()))
@@ -49,17 +49,17 @@ record Fronts(
                         .toList();
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
-        List<Shown> domains = domains();
+        List<ServedDomain> domains = domains();
         String account = DomainAccount.of(now.view()).map(DomainAccount::thumbprint).orElse("");
         LoadBalancerSpec any =
-                new LoadBalancerSpec(cluster.id(), "any", entrance, members, domains, account);
+                new LoadBalancerSpec(cluster.id(), "any", spec, members, domains, account);
         List<String> chosen = new Balancers(now, all.instances()).chosen(any, all.balancers());
         for (String node : chosen) {
             LoadBalancerSpec wanted = any.on(node);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = situation.id(cluster.id() + " on " + node);
-                draft.create(Meta.first(id, cluster.name(), situation.time()), wanted);
+                draft.create(ResourceMeta.first(id, cluster.name(), situation.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
                 draft.update(is, wanted);
             }
@@ -84,12 +84,12 @@ record Fronts(
     }
 
     /** Returns the domains that have a certificate and can be served over TLS. */
-    private List<Shown> domains() {
+    private List<ServedDomain> domains() {
         return now.list(Type.DOMAIN).stream()
                 .filter(domain -> domain.spec().cluster().equals(cluster.id()))
                 .filter(domain -> domain.spec().certificate().isPresent())
-                .map(domain -> new Shown(domain.id(), domain.meta().generation()))
-                .sorted(Comparator.comparing(Shown::domain))
+                .map(domain -> new ServedDomain(domain.id(), domain.meta().generation()))
+                .sorted(Comparator.comparing(ServedDomain::domain))
                 .toList();
     }
 
@@ -103,7 +103,7 @@ record Fronts(
                         host ->
                                 new Member(
                                         instance.id(),
-                                        new Endpoint(
+                                        new HostPort(
                                                 host, instance.spec().ports().getFirst().outside()),
                                         leaving));
     }

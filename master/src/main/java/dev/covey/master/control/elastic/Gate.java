@@ -12,11 +12,11 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Situation;
 import dev.covey.runtime.resource.Draft;
@@ -46,7 +46,7 @@ record Gate(
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
     void settle(Draft draft) {
         ElasticSpec spec = cluster.spec().elastic().orElseThrow();
-        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.isAbroad());
+        Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
         for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
             if (isOnDrainedWorker(each)
                     || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
@@ -66,7 +66,7 @@ record Gate(
     }
 
     private static boolean is(InstanceSpec instance, Bastion bastion, ElasticSpec spec) {
-        Setting setting = spec.member().setting();
+        LaunchSettings setting = spec.member().setting();
         boolean reached =
                 bastion.port().isEmpty()
                         || instance.ports().getFirst().outside() == bastion.port().getAsInt();
@@ -78,7 +78,7 @@ record Gate(
 
     private void make(Bastion bastion, ElasticSpec spec, Draft draft) {
         String id = situation.id(cluster.id() + " bastion");
-        Setting setting = spec.member().setting();
+        LaunchSettings setting = spec.member().setting();
         int port = bastion.port().orElseGet(() -> new FreePorts(now, all.instances()).next(id));
         InstanceSpec instance =
                 new ContainerSpec(
@@ -90,13 +90,13 @@ record Gate(
                         List.of(),
                         spec.member().container().orElseThrow().wish(),
                         InstanceClass.REPLICA,
-                        new Setting(
+                        new LaunchSettings(
                                 "", setting.network(), "", setting.keypair(), Optional.empty()));
         String name = cluster.name();
         String base = name.substring(0, Math.min(name.length(), LONGEST_BASE)).strip();
         draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                 .create(
-                        Meta.first(id, base + "-bastion", situation.time()),
+                        ResourceMeta.first(id, base + "-bastion", situation.time()),
                         instance.ownedBy(
                                 new InstanceSpec.BastionOwner(cluster.id()),
                                 new PublishedPort(port, Bastion.SSH),

@@ -1,6 +1,6 @@
 package dev.covey.master.control.elastic;
 
-import dev.covey.model.Scale;
+import dev.covey.model.ScalingPolicy;
 import java.time.Instant;
 import java.util.List;
 
@@ -24,7 +24,7 @@ public interface Loads {
      * @param place the node or cloud that reported them
      * @param instance the instance's id; empty for the whole node
      */
-    List<Point> of(String place, String instance, Scale.Measure measure);
+    List<Point> of(String place, String instance, ScalingPolicy.Metric metric);
 
     /**
      * Returns for what share of the time, 0-1, work waited in an instance on a worker; oldest

@@ -17,11 +17,11 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.runtime.control.Plan;
 import dev.covey.runtime.control.Situation;
 import dev.covey.runtime.resource.Draft;
@@ -102,7 +102,7 @@ final class Reckoning {
         last = make(again, before.proven().orElse(wanted), last);
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         boolean reached =
-                !spec.isFronted()
+                !spec.usesWorkerBalancers()
                         || new Fronts(cluster, now, all, situation, draft)
                                 .settle(spec.entrance(), leaving.keySet(), removed);
         Outlook outlook = new Outlook(spec, sized.size(), wanted.number(), members);
@@ -168,7 +168,7 @@ final class Reckoning {
     }
 
     private ElasticState.Decision size(ElasticState before, List<Member> members) {
-        Scale scale = spec.scale().at(situation.time());
+        ScalingPolicy policy = spec.scale().at(situation.time());
         Map<String, List<List<Loads.Point>>> points = new HashMap<>();
         Map<String, List<Loads.Point>> waits = new HashMap<>();
         for (Resource<InstanceSpec, InstanceStatus> member : all.members()) {
@@ -177,13 +177,13 @@ final class Reckoning {
             String which = isNode() ? "" : member.id();
             points.put(
                     member.id(),
-                    places(member).map(place -> loads.of(place, which, scale.measure())).toList());
+                    places(member).map(place -> loads.of(place, which, policy.measure())).toList());
         }
         Autoscaler.Decision decision =
-                new Autoscaler(scale)
+                new Autoscaler(policy)
                         .decide(
                                 before.size(),
-                                Past.of(members, points, waits, scale.full(), situation.time()),
+                                Past.of(members, points, waits, policy.full(), situation.time()),
                                 Duration.between(before.lastChange(false), situation.time()));
         return new ElasticState.Decision(
                 situation.time(), before.size(), decision.size(), decision.why());
@@ -191,7 +191,7 @@ final class Reckoning {
 
     /** Returns whether the instances are cloud servers that report their own metrics as workers. */
     private boolean isNode() {
-        return spec.isAbroad() && spec.vpn().isPresent();
+        return spec.runsInCloud() && spec.vpn().isPresent();
     }
 
     /**
@@ -201,10 +201,10 @@ final class Reckoning {
         if (isNode()) {
             return Crew.node(now, member.id()).map(Resource::id).stream();
         }
-        if (spec.isAbroad()) {
+        if (spec.runsInCloud()) {
             return Stream.of(cluster.id());
         }
-        return spec.scale().measure() == Scale.Measure.CPU
+        return spec.scale().measure() == ScalingPolicy.Metric.CPU
                 ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
                 : all.balancers().stream()
                         .filter(balancer -> BalancerDrainer.isReporting(now, balancer.spec()))
@@ -233,7 +233,7 @@ final class Reckoning {
     }
 
     private Duration patience() {
-        return spec.isAbroad() ? PATIENCE_WITH_CLOUDS : PATIENCE;
+        return spec.runsInCloud() ? PATIENCE_WITH_CLOUDS : PATIENCE;
     }
 
     /** Creates instances and returns the last sequence number used. */
@@ -259,15 +259,15 @@ final class Reckoning {
                                     port(ports, id),
                                     addresses.map(a -> a.next(id)).orElse(""))
                             .running(spec.vpn().isEmpty());
-            draft.create(Meta.first(id, base + "-" + number, situation.time()), instance);
+            draft.create(ResourceMeta.first(id, base + "-" + number, situation.time()), instance);
         }
         return number;
     }
 
     /** Returns the address allocator, guarding the transaction against concurrent allocations. */
     private Optional<Addresses> addresses(Version wanted) {
-        Setting setting = wanted.member().setting();
-        if (setting.isAbroad() || setting.network().isEmpty()) {
+        LaunchSettings setting = wanted.member().setting();
+        if (setting.runsInCloud() || setting.network().isEmpty()) {
             return Optional.empty();
         }
         draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
@@ -277,11 +277,11 @@ final class Reckoning {
     /** Servers in a cloud have addresses of their own, and need no port of a worker. */
     private PublishedPort port(FreePorts ports, String id) {
         if (spec.vpn().isPresent()) {
-            int own = spec.isAbroad() ? Crew.PORT : ports.next(id);
+            int own = spec.runsInCloud() ? Crew.PORT : ports.next(id);
             return new PublishedPort(own, own);
         }
         int inside = spec.entrance().inside().orElseThrow();
-        return new PublishedPort(spec.isAbroad() ? inside : ports.next(id), inside);
+        return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
     }
 
     private Map<String, Instant> leaving(

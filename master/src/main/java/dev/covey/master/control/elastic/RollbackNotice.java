@@ -54,13 +54,13 @@ final class RollbackNotice {
     private static String example(Resource<InstanceSpec, InstanceStatus> instance) {
         String why = instance.status().map(InstanceStatus::why).orElse("");
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
-        return instance.spec().isAbroad()
+        return instance.spec().runsInCloud()
                 ? cause
                 : cause + " See 'covey instance logs %s'.".formatted(instance.name());
     }
 
     private static String image(Resources now, InstanceSpec member) {
-        return member.isAbroad()
+        return member.runsInCloud()
                 ? member.image()
                 : now.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
     }

@@ -67,7 +67,7 @@ final class SpreadRebalancer {
      * Continues, abandons or starts a move in a cluster that should have {@code size} instances.
      */
     Result next(SpreadState before, int size) {
-        if (spec.isAbroad()) {
+        if (spec.runsInCloud()) {
             return new Result(SpreadState.NONE, Optional.empty());
         }
         Workers workers = new Workers(resources, _ -> false);

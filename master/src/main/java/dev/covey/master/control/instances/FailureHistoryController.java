@@ -131,7 +131,7 @@ public final class FailureHistoryController implements Controller {
         Resources resources = new Resources(view);
         Set<String> unhealthy = unhealthy(view, now);
         return resources.list(Type.INSTANCE).stream()
-                .filter(instance -> !instance.spec().isAbroad())
+                .filter(instance -> !instance.spec().runsInCloud())
                 .filter(
                         instance ->
                                 isIn(instance, InstanceStatus.State.FAILED)

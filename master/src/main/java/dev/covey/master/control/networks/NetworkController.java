@@ -1,16 +1,16 @@
 package dev.covey.master.control.networks;
 
 import dev.covey.master.rows.ObservedNode;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Ports;
+import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.SegmentSpec.Neighbour;
@@ -113,7 +113,7 @@ public final class NetworkController implements Controller {
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = situation.id(network.id() + " on " + node);
-                draft.create(Meta.first(id, network.name(), situation.time()), wanted);
+                draft.create(ResourceMeta.first(id, network.name(), situation.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
                 draft.update(is, wanted);
             }
@@ -124,7 +124,7 @@ public final class NetworkController implements Controller {
     private static List<Resource<InstanceSpec, InstanceStatus>> members(
             Resources now, String network) {
         return now.list(Type.INSTANCE).stream()
-                .filter(i -> !i.spec().isAbroad())
+                .filter(i -> !i.spec().runsInCloud())
                 .filter(i -> i.spec().setting().network().equals(network))
                 .filter(i -> !node(i).isEmpty())
                 .toList();
@@ -155,7 +155,7 @@ public final class NetworkController implements Controller {
     }
 
     private static Peer peer(NodeSpec node, String key, Set<String> addresses) {
-        Endpoint at = new Endpoint(node.address(), Ports.tunnels(node.ports()));
+        HostPort at = new HostPort(node.address(), NodePorts.tunnels(node.ports()));
         return new Peer(key, at, List.copyOf(addresses));
     }
 }

@@ -4,7 +4,7 @@ import dev.covey.master.mail.Letter;
 import dev.covey.master.mail.Letter.Code;
 import dev.covey.master.mail.MailEffect;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.Confirmation;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.MailSettings;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -89,7 +89,7 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
     }
 
     private Letter letter() {
-        Confirmation code = operation.spec().confirmation().orElseThrow();
+        ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         String name = cluster().map(Resource::name).orElse("");
         String text =
                 """

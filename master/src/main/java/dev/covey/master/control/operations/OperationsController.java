@@ -1,6 +1,6 @@
 package dev.covey.master.control.operations;
 
-import dev.covey.model.Confirmation;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
@@ -11,7 +11,7 @@ import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.News;
 import dev.covey.runtime.control.Output;
@@ -134,7 +134,7 @@ public final class OperationsController implements Controller {
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
             Situation situation) {
-        Confirmation code = operation.spec().confirmation().orElseThrow();
+        ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         if (operation.spec().cancelled()) {
             return write(operation, course.ended(State.CANCELLED, "cancelled"), situation);
         }
@@ -242,7 +242,7 @@ public final class OperationsController implements Controller {
                                 operation.spec().type(),
                                 operation.name(),
                                 now.attempt(),
-                                Words.of(now.state()));
+                                EnumNames.of(now.state()));
         if (now.state().ended()) {
             forget(operation.id(), situation, draft);
             tell(operation, now, situation, draft);
@@ -267,7 +267,7 @@ public final class OperationsController implements Controller {
                         .formatted(
                                 operation.name(),
                                 operation.spec().type(),
-                                Words.of(now.state()),
+                                EnumNames.of(now.state()),
                                 failed ? " " + now.result() : "");
         situation.event(
                 draft,

@@ -4,7 +4,7 @@ import dev.covey.master.command.Actor;
 import dev.covey.master.command.Asked;
 import dev.covey.master.command.Command;
 import dev.covey.master.command.Commands;
-import dev.covey.model.Permission;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ public record Steps(Commands commands) {
      */
     public void run(JobContext context, String step, Command command) throws InterruptedException {
         String id = "%s %d %s".formatted(context.operation(), context.spec().attempt(), step);
-        Actor actor = new Actor(context.spec().actor(), Permission.ADMIN);
+        Actor actor = new Actor(context.spec().actor(), AccessRole.ADMIN);
         Asked asked = new Asked(id, id.getBytes(StandardCharsets.UTF_8));
         try {
             Object _ =

@@ -14,7 +14,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Output;
 import dev.covey.runtime.control.Plan;
@@ -98,7 +98,7 @@ public final class PlacementController implements Controller {
         }
         probeEvent(inbound, now).ifPresent(event -> situation.event(draft, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
-        return Plan.of(draft, inbound.name() + " is " + Words.of(now.state()) + why);
+        return Plan.of(draft, inbound.name() + " is " + EnumNames.of(now.state()) + why);
     }
 
     private static void tell(

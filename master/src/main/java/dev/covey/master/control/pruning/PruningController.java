@@ -9,8 +9,8 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
@@ -172,19 +172,19 @@ public final class PruningController implements Controller {
         return gone.size();
     }
 
-    private static <S extends Spec, T extends Status> long delete(
+    private static <S extends ResourceSpec, T extends ResourceStatus> long delete(
             Draft draft, Situation situation, Type<S, T> type, Predicate<Resource<S, T>> over) {
         List<Resource<S, T>> gone = over(situation, type, over);
         gone.forEach(draft::delete);
         return gone.size();
     }
 
-    private static <S extends Spec, T extends Status> List<Resource<S, T>> over(
+    private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> over(
             Situation situation, Type<S, T> type, Predicate<Resource<S, T>> over) {
         return list(situation, type).stream().filter(over).limit(MOST_AT_ONCE).toList();
     }
 
-    private static <S extends Spec, T extends Status> List<Resource<S, T>> list(
+    private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
             Situation situation, Type<S, T> type) {
         return new Resources(situation.glance()).list(type);
     }

@@ -3,7 +3,7 @@ package dev.covey.master.control.standin;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Output;
@@ -70,8 +70,8 @@ public final class StandInController implements Controller {
         String lost = vacancy.lost().name();
         String standIn = vacancy.standIn().name();
         String id = id(vacancy.lost().id(), situation);
-        Meta meta =
-                Meta.first(
+        ResourceMeta meta =
+                ResourceMeta.first(
                         id,
                         OperationSpec.MASTER_STAND_IN + "-" + id.substring(0, 8),
                         situation.time());

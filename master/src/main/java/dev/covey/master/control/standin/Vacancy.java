@@ -6,7 +6,7 @@ import dev.covey.model.NodeSpec.Availability;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -98,7 +98,7 @@ record Vacancy(Resource<NodeSpec, NodeStatus> lost, Resource<NodeSpec, NodeStatu
 
     private static boolean mayStandIn(Resource<NodeSpec, NodeStatus> node) {
         return node.spec().standInSeconds().isPresent()
-                && node.spec().roles().equals(Set.of(Role.WORKER))
+                && node.spec().roles().equals(Set.of(NodeRole.WORKER))
                 && node.spec().availability() == Availability.ACTIVE
                 && is(node, NodeStatus.State.READY);
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.subscription.choice;
 
 import dev.covey.master.subscription.profile.Target;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -85,16 +85,16 @@ public record LinkOrigins(
      * An IP address never replaces a name, because public certificates are valid only for names.
      */
     private static Optional<String> stableOrigin(StableAddress address, NodeSpec master) {
-        List<Endpoint> all = address.endpoints(master.ports().https());
+        List<HostPort> all = address.endpoints(master.ports().https());
         return all.stream()
-                .filter(endpoint -> !IpAddress.is(endpoint.host()))
+                .filter(hostPort -> !IpAddress.is(hostPort.host()))
                 .findFirst()
                 .or(
                         () ->
                                 all.stream()
                                         .findFirst()
                                         .filter(_ -> IpAddress.is(master.publicAddress())))
-                .map(endpoint -> origin(endpoint.host(), endpoint.port()));
+                .map(hostPort -> origin(hostPort.host(), hostPort.port()));
     }
 
     private static boolean isLost(Resource<NodeSpec, NodeStatus> node) {

@@ -1,7 +1,7 @@
 package dev.covey.master.subscription.relay;
 
 import dev.covey.model.ProblemException;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Digest;
 import dev.covey.pki.Randomness;
@@ -136,7 +136,7 @@ public final class ProfileCache {
         }
         try {
             return SecretFile.readText(directory.resolve(hash), 2 * Sealer.MOST)
-                    .map(box -> sealer(token).open(hash, new Sealed(box)))
+                    .map(box -> sealer(token).open(hash, new SealedSecret(box)))
                     .map(json -> Json.read(json, SavedProfile.class))
                     .filter(saved -> saved.savedAt().plus(maxAge).isAfter(clock.instant()))
                     .map(SavedProfile::profile);

@@ -1,7 +1,7 @@
 package dev.covey.master.subscription.relay;
 
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.Pem;
@@ -41,7 +41,7 @@ public final class RelayProtocol {
     public record CheckRequest(long since, List<String> hashes) {
         /** Refuses too many hashes. */
         public CheckRequest {
-            Check.most("hashes", hashes.size(), MAX_HASHES);
+            FieldChecks.maxCount("hashes", hashes.size(), MAX_HASHES);
         }
     }
 
@@ -60,7 +60,7 @@ public final class RelayProtocol {
         /** Returns the key after verifying that the sender holds it. */
         public PublicKey verifiedKey() {
             List<byte[]> blocks = Pem.blocks(signingRequest, LABEL);
-            Check.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
+            FieldChecks.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
             return SigningRequest.read(blocks.getFirst()).key();
         }
     }

@@ -3,10 +3,10 @@ package dev.covey.master.api.dialback;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.Link;
-import dev.covey.model.Ports;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
@@ -81,7 +81,7 @@ final class DialBackTest {
     private List<Reached> dial(InetAddress origin, String address, int... ports) {
         List<Aim> aims = new ArrayList<>();
         for (int port : ports) {
-            aims.add(new Aim(new Link(0, address, 0), "raft", port));
+            aims.add(new Aim(new NodeLink(0, address, 0), "raft", port));
         }
         return dialBack.dial("j", origin, aims, proof).stream()
                 .map(DialBack.Finding::reached)
@@ -130,8 +130,8 @@ final class DialBackTest {
 
     @Test
     void aMasterIsDialledOnEachLinkAndPort() {
-        List<Link> links = List.of(new Link(0, "192.0.2.1", 0), new Link(3, "192.0.2.2", 9));
-        assertThat(Aim.at(Set.of(Role.MASTER), links, Ports.at(Ports.DEFAULT_BASE)))
+        List<NodeLink> links = List.of(new NodeLink(0, "192.0.2.1", 0), new NodeLink(3, "192.0.2.2", 9));
+        assertThat(Aim.at(Set.of(NodeRole.MASTER), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
                 .extracting(aim -> aim.link().number() + " " + aim.use() + " " + aim.port())
                 .containsExactly(
                         "0 https 8443",
@@ -140,10 +140,10 @@ final class DialBackTest {
                         "3 https 8443",
                         "3 agents 8444",
                         "3 raft 8445");
-        assertThat(Aim.at(Set.of(Role.WITNESS), links, Ports.at(Ports.DEFAULT_BASE)))
+        assertThat(Aim.at(Set.of(NodeRole.WITNESS), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
                 .extracting(Aim::port)
                 .containsExactly(8445, 8445);
-        assertThat(Aim.at(Set.of(Role.WORKER), links, Ports.at(Ports.DEFAULT_BASE))).isEmpty();
+        assertThat(Aim.at(Set.of(NodeRole.WORKER), links, NodePorts.at(NodePorts.DEFAULT_BASE))).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.covey.master.backup.s3;
 
+import dev.covey.runtime.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,7 +56,7 @@ class BucketTest {
         }
 
         private static Instant now() {
-            return dev.covey.runtime.time.Clock.system().instant();
+            return Clock.system().instant();
         }
 
         Server awaited() {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.dns.PublishEffect;
 import dev.covey.model.DnsName;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
-import dev.covey.model.Link;
+import dev.covey.model.NodeLink;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
@@ -23,16 +23,16 @@ class DnsNameControllerTest {
     private static final DnsName NAME =
             new DnsName(
                     "covey.example.org",
-                    new Endpoint("10.0.0.53", 53),
+                    new HostPort("10.0.0.53", 53),
                     "covey",
                     "hmac-sha256",
                     Seed.sealed("c2VjcmV0"));
 
     private final EngineBench bench = new EngineBench(new DnsNameController());
 
-    private void node(String id, int number, NodeStatus.State state, Role... roles) {
+    private void node(String id, int number, NodeStatus.State state, NodeRole... roles) {
         bench.seed.node(id, roles);
-        List<Link> links = List.of(new Link(0, "10.0.0." + number, 0));
+        List<NodeLink> links = List.of(new NodeLink(0, "10.0.0." + number, 0));
         bench.seed.change(Type.NODE, id, spec -> spec.withLinks(links));
         is(id, state);
     }
@@ -44,10 +44,10 @@ class DnsNameControllerTest {
     }
 
     private void threeMastersAndAWorker() {
-        node("m1", 1, NodeStatus.State.READY, Role.MASTER);
-        node("m2", 2, NodeStatus.State.READY, Role.MASTER);
-        node("m3", 3, NodeStatus.State.JOINING, Role.MASTER);
-        node("w1", 4, NodeStatus.State.READY, Role.WORKER);
+        node("m1", 1, NodeStatus.State.READY, NodeRole.MASTER);
+        node("m2", 2, NodeStatus.State.READY, NodeRole.MASTER);
+        node("m3", 3, NodeStatus.State.JOINING, NodeRole.MASTER);
+        node("w1", 4, NodeStatus.State.READY, NodeRole.WORKER);
         bench.seed.cluster("c");
         bench.seed.change(
                 Type.OWN_CLUSTER,

@@ -1,5 +1,6 @@
 package dev.covey.master.control.address;
 
+import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.address.HoldEffect;
@@ -65,7 +66,7 @@ class VirtualIpControllerTest {
         assertThat(last().waits()).as("it had it itself").isFalse();
 
         HeldAddress elsewhere = new HeldAddress(Optional.of(IP), "m2", "0.1", false, 0, true, "");
-        byte[] value = dev.covey.model.json.Json.bytes(elsewhere);
+        byte[] value = Json.bytes(elsewhere);
         bench.store.commit(
                 Transaction.of(
                         List.of(),

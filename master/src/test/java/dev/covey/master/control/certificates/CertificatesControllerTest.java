@@ -8,7 +8,7 @@ import dev.covey.master.rows.ObservedCertificates.Item;
 import dev.covey.master.rows.ObservedCertificates.Use;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
@@ -44,7 +44,7 @@ final class CertificatesControllerTest {
 
     @Test
     void aCertificateThatIsNotRenewedInTimeIsTold() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         is(NodeStatus.State.READY);
         holds(Use.NODE, Duration.ofHours(24));
         bench.pass(Duration.ofHours(20));
@@ -57,7 +57,7 @@ final class CertificatesControllerTest {
 
     @Test
     void whoIsAwayIsNotWarnedOf() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         is(NodeStatus.State.READY);
         holds(Use.BOUGHT, Duration.ofMinutes(1));
         bench.pass(Duration.ofMinutes(1));

@@ -9,7 +9,7 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.pki.Randomness;
 import dev.covey.pki.ca.Authority;
@@ -41,7 +41,7 @@ final class OrdersControllerTest {
 
     @BeforeEach
     void begin() {
-        bench.seed.cluster("c").node("m1", Role.MASTER).node("w1", Role.WORKER);
+        bench.seed.cluster("c").node("m1", NodeRole.MASTER).node("w1", NodeRole.WORKER);
         bench.settle();
     }
 
@@ -114,7 +114,7 @@ final class OrdersControllerTest {
     void otherNamesOrAnotherServiceNeedAnotherOne() {
         choose(SERVICE);
         issued("m1.example");
-        bench.seed.node("m2", Role.MASTER);
+        bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
         assertThat(orders()).hasSize(2);
         issued("m1.example", "m2.example");
@@ -137,7 +137,7 @@ final class OrdersControllerTest {
 
     @Test
     void whereNobodyIsNamedThereIsNothingToOrder() {
-        bench.seed.roles("m1", Role.WORKER);
+        bench.seed.roles("m1", NodeRole.WORKER);
         choose(SERVICE);
         assertThat(orders()).isEmpty();
     }

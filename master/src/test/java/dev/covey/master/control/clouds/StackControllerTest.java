@@ -17,15 +17,15 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.Entrance;
+import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineBench;
@@ -56,15 +56,15 @@ class StackControllerTest {
     private boolean mute;
 
     private static ElasticSpec spec(int version, int size, String image) {
-        Setting place = new Setting("north", "backend", "", "", Optional.empty());
+        LaunchSettings place = new LaunchSettings("north", "backend", "", "", Optional.empty());
         return new ElasticSpec(
                 new CloudServerSpec(image, "m1.small", place),
                 version,
-                new Scale(size, size, 0.7, 0.2),
-                new Entrance(
+                new ScalingPolicy(size, size, 0.7, 0.2),
+                new ListenerSpec(
                         OptionalInt.of(80),
                         OptionalInt.of(8080),
-                        Entrance.Protocol.HTTP,
+                        ListenerSpec.Protocol.HTTP,
                         "",
                         443,
                         false,
@@ -164,8 +164,8 @@ class StackControllerTest {
         running();
         var cluster = bench.resources().need(Type.CLUSTER, SHOP);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
-        Scale scale = Scale.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
-        ElasticSpec next = new ElasticSpec(was.member(), 1, scale, was.entrance(), was.rollout());
+        ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
+        ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.entrance(), was.rollout());
         bench.seed.commit(
                 new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;

@@ -6,14 +6,14 @@ import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.Jump;
 import dev.covey.runtime.control.EngineBench;
@@ -57,7 +57,7 @@ class ClusterControllerTest {
                         .map(
                                 id ->
                                         new Member(
-                                                PeerSpec.of(id, new Endpoint("h", 1)),
+                                                PeerSpec.of(id, new HostPort("h", 1)),
                                                 voters.contains(id) ? Seat.VOTER : Seat.LEARNER,
                                                 false,
                                                 OptionalLong.empty(),
@@ -68,7 +68,7 @@ class ClusterControllerTest {
 
     @BeforeEach
     void aClusterWithOneMaster() {
-        bench.seed.cluster("c").node("m1", Role.MASTER);
+        bench.seed.cluster("c").node("m1", NodeRole.MASTER);
         bench.settle();
     }
 
@@ -107,12 +107,12 @@ class ClusterControllerTest {
         node("m1", NodeStatus.State.READY);
         assertThat(status()).isEqualTo(new ClusterStatus(State.ACTIVE, "", List.of()));
 
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         node("w1", NodeStatus.State.LOST);
         assertThat(status().state()).isEqualTo(State.DEGRADED);
         assertThat(status().why()).isEqualTo("Node 'w1' is lost.");
 
-        bench.seed.node("w2", Role.WORKER);
+        bench.seed.node("w2", NodeRole.WORKER);
         node("w2", NodeStatus.State.LOST);
         assertThat(status().why()).isEqualTo("2 nodes are lost.");
     }
@@ -120,7 +120,7 @@ class ClusterControllerTest {
     @Test
     void a_second_master_without_a_vote_and_an_even_number_of_votes_are_warned_of() {
         node("m1", NodeStatus.State.READY);
-        bench.seed.node("m2", Role.MASTER);
+        bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
         assertThat(status().warnings()).singleElement().asString().contains("stands by");
 
@@ -133,7 +133,7 @@ class ClusterControllerTest {
     @Test
     void a_witness_beside_a_single_master_waits_for_a_second_one() {
         node("m1", NodeStatus.State.READY);
-        bench.seed.node("v1", Role.WITNESS);
+        bench.seed.node("v1", NodeRole.WITNESS);
         bench.settle();
         assertThat(status().warnings()).singleElement().asString().contains("add a second master");
     }
@@ -141,7 +141,7 @@ class ClusterControllerTest {
     @Test
     void a_zone_that_holds_the_majority_and_a_master_that_is_lost_are_warned_of() {
         voters = List.of("m1", "m2", "m3");
-        bench.seed.node("m2", Role.MASTER).node("m3", Role.MASTER);
+        bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER);
         for (String master : voters) {
             zone(master, master.equals("m3") ? "b" : "a");
             node(master, NodeStatus.State.READY);

@@ -13,7 +13,7 @@ import dev.covey.model.ClientPolicy;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.ElasticSpec.Entrance;
+import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -24,9 +24,9 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Role;
-import dev.covey.model.Scale;
-import dev.covey.model.Setting;
+import dev.covey.model.NodeRole;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
@@ -94,7 +94,7 @@ final class Troupe {
     }
 
     private void worker(String id) {
-        bench.seed.node(id, Role.WORKER);
+        bench.seed.node(id, NodeRole.WORKER);
         bench.seed.status(
                 Kind.NODE,
                 id,
@@ -186,7 +186,7 @@ final class Troupe {
                 new ElasticSpec(
                         was.member(),
                         was.version(),
-                        new Scale(size, size, 0.7, 0.2),
+                        new ScalingPolicy(size, size, 0.7, 0.2),
                         was.entrance(),
                         was.rollout());
         bench.seed.commit(
@@ -218,17 +218,17 @@ final class Troupe {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        InstanceSpec.Wish.NONE,
+                        InstanceSpec.Placement.NONE,
                         InstanceClass.REPLICA,
-                        Setting.NONE);
+                        LaunchSettings.NONE);
         return new ElasticSpec(
                 member,
                 version,
-                new Scale(least, most, 0.7, 0.2),
-                new Entrance(
+                new ScalingPolicy(least, most, 0.7, 0.2),
+                new ListenerSpec(
                         OptionalInt.of(80),
                         OptionalInt.of(8080),
-                        Entrance.Protocol.HTTP,
+                        ListenerSpec.Protocol.HTTP,
                         "",
                         443,
                         false,
@@ -312,7 +312,7 @@ final class Troupe {
     private Loads loads() {
         return new Loads() {
             @Override
-            public List<Point> of(String node, String instance, Scale.Measure measure) {
+            public List<Point> of(String node, String instance, ScalingPolicy.Metric metric) {
                 return load(node);
             }
 

@@ -8,7 +8,7 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import java.time.Duration;
@@ -29,9 +29,9 @@ final class FailureHistoryControllerTest {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        InstanceSpec.Wish.NONE,
+                        InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
-                        Setting.NONE));
+                        LaunchSettings.NONE));
         bench.seed.status(
                 Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.FAILED, "w", "Code 1."));
     }

@@ -15,10 +15,10 @@ import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
-import dev.covey.model.Setting;
+import dev.covey.model.NodeRole;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.model.json.Words;
+import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.store.Change;
@@ -68,7 +68,7 @@ final class InstancesControllerTest {
     }
 
     private void worker(String id) {
-        bench.seed.node(id, Role.WORKER);
+        bench.seed.node(id, NodeRole.WORKER);
         node(id, NodeStatus.State.READY);
         put(
                 new ObservedNode(
@@ -102,10 +102,10 @@ final class InstancesControllerTest {
     }
 
     private void instance(String id, InstanceClass kind) {
-        instance(id, kind, InstanceSpec.Wish.NONE);
+        instance(id, kind, InstanceSpec.Placement.NONE);
     }
 
-    private void instance(String id, InstanceClass kind, InstanceSpec.Wish wish) {
+    private void instance(String id, InstanceClass kind, InstanceSpec.Placement placement) {
         bench.seed.create(
                 id,
                 new ContainerSpec(
@@ -115,9 +115,9 @@ final class InstancesControllerTest {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        wish,
+                        placement,
                         kind,
-                        Setting.NONE));
+                        LaunchSettings.NONE));
         bench.settle();
     }
 
@@ -174,9 +174,9 @@ final class InstancesControllerTest {
                             List.of(),
                             Map.of(),
                             List.of(),
-                            InstanceSpec.Wish.NONE,
+                            InstanceSpec.Placement.NONE,
                             InstanceClass.KEEP,
-                            Setting.NONE));
+                            LaunchSettings.NONE));
         }
         bench.pass(Duration.ofSeconds(10));
         assertThat(bench.resources().list(Type.INSTANCE))
@@ -241,7 +241,7 @@ final class InstancesControllerTest {
     void whoPrefersAWorkerComesBackToIt() {
         worker("a");
         worker("w");
-        instance("i", InstanceClass.REPLICA, new InstanceSpec.Wish("", "", "", "", "w"));
+        instance("i", InstanceClass.REPLICA, new InstanceSpec.Placement("", "", "", "", "w"));
         assertThat(status("i").node()).isEqualTo("w");
         availability("w", NodeSpec.Availability.DRAINED);
         pass(1, "a", "w");
@@ -277,7 +277,7 @@ final class InstancesControllerTest {
         String[] workers = {"u", "v", "w", "x", "y", "z"};
         List.of(workers).forEach(this::worker);
         for (InstanceClass kind : InstanceClass.values()) {
-            String id = "i" + Words.of(kind);
+            String id = "i" + EnumNames.of(kind);
             instance(id, kind);
             List<String> tried = new ArrayList<>();
             while (tried.size() < workers.length) {

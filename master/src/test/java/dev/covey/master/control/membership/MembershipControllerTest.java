@@ -1,5 +1,6 @@
 package dev.covey.master.control.membership;
 
+import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.control.Liveness;
@@ -10,7 +11,7 @@ import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
@@ -80,7 +81,7 @@ class MembershipControllerTest {
 
     @Test
     void a_node_joins_is_ready_when_heard_and_lost_after_twelve_seconds_of_silence() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(30));
         assertThat(status().state()).isEqualTo(State.JOINING);
 
@@ -100,11 +101,11 @@ class MembershipControllerTest {
 
     @Test
     void a_join_that_came_to_nothing_is_undone_and_its_string_is_good_again() {
-        bench.seed.node("w1", Role.WORKER).inbound("in", "w1", "");
+        bench.seed.node("w1", NodeRole.WORKER).inbound("in", "w1", "");
         bench.seed.create(
                 "j",
-                JoinStringSpec.atOnce(
-                        Set.of(Role.WORKER),
+                JoinStringSpec.withoutApproval(
+                        Set.of(NodeRole.WORKER),
                         "hash",
                         bench.clock.instant().plus(Duration.ofHours(1)),
                         2,
@@ -124,7 +125,7 @@ class MembershipControllerTest {
 
     @Test
     void a_node_that_came_once_or_is_in_the_group_of_masters_stays_however_silent() {
-        bench.seed.node("w1", Role.WORKER).node("m1", Role.MASTER);
+        bench.seed.node("w1", NodeRole.WORKER).node("m1", NodeRole.MASTER);
         group.add("m1");
         wake();
         bench.pass(Duration.ofHours(1));
@@ -135,7 +136,7 @@ class MembershipControllerTest {
 
     @Test
     void neither_a_stepped_clock_nor_a_time_without_masters_undoes_a_join() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         bench.settle();
         bench.clock.step(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(1));
@@ -147,7 +148,7 @@ class MembershipControllerTest {
 
     @Test
     void nothing_is_written_while_nothing_changes() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         wake();
         long before = bench.store.view().revision();
         for (int i = 0; i < 600; i++) {
@@ -160,7 +161,7 @@ class MembershipControllerTest {
 
     @Test
     void a_new_reign_counts_from_its_own_claim() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(10));
         newReign();
@@ -174,7 +175,7 @@ class MembershipControllerTest {
 
     @Test
     void a_lost_node_stays_lost_in_a_new_reign_until_it_is_heard() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(20));
         newReign();
@@ -185,7 +186,7 @@ class MembershipControllerTest {
 
     @Test
     void the_state_since_is_cluster_time_and_the_version_comes_from_the_report() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(5));
         wake();
         var since = status().since();
@@ -203,12 +204,12 @@ class MembershipControllerTest {
     }
 
     private static byte[] content(ObservedNode node) {
-        return dev.covey.model.json.Json.bytes(node);
+        return Json.bytes(node);
     }
 
     @Test
     void a_clock_that_is_far_off_is_alarmed_once_and_its_words_do_not_change_with_it() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         ahead.put("w1", Duration.ofHours(3));
         wake();
         long before = bench.store.view().revision();
@@ -234,7 +235,7 @@ class MembershipControllerTest {
 
     @Test
     void events_name_the_node() {
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         wake();
 
         EventSpec event = bench.resources().list(Type.EVENT).getFirst().spec();

@@ -10,11 +10,11 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NetworkSpec;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
-import dev.covey.model.Setting;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Draft;
@@ -37,7 +37,7 @@ final class NetworkControllerTest {
     }
 
     private void worker(String id) {
-        bench.seed.node(id, Role.WORKER);
+        bench.seed.node(id, NodeRole.WORKER);
         var capacity = new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id));
         var observed = new ObservedNode("1", List.of(), Optional.of(capacity));
         bench.seed.commit(new Draft(bench.store.view()).put((Change.Put) observed.put(id)));
@@ -57,9 +57,9 @@ final class NetworkControllerTest {
                         List.of(),
                         Map.of(),
                         List.of(),
-                        InstanceSpec.Wish.NONE,
+                        InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
-                        new Setting("", "back", address, "", Optional.empty())));
+                        new LaunchSettings("", "back", address, "", Optional.empty())));
         bench.seed.status(
                 Kind.INSTANCE, id, new InstanceStatus(InstanceStatus.State.RUNNING, node, ""));
         bench.settle();

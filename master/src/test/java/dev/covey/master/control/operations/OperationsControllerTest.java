@@ -3,7 +3,7 @@ package dev.covey.master.control.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.mail.MailEffect;
-import dev.covey.model.Confirmation;
+import dev.covey.model.ConfirmationCode;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.OperationStatus.State;
@@ -189,7 +189,7 @@ class OperationsControllerTest {
     }
 
     private void startWithCode(int letters) {
-        Confirmation code = Confirmation.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code = ConfirmationCode.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "x", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();
@@ -223,7 +223,7 @@ class OperationsControllerTest {
 
         bench.seed.delete(Type.OPERATION, "o");
         startWithCode();
-        for (int i = 0; i < Confirmation.TRIES; i++) {
+        for (int i = 0; i < ConfirmationCode.TRIES; i++) {
             tried(false);
         }
         assertThat(status().result()).contains("Too many wrong codes");
@@ -237,7 +237,7 @@ class OperationsControllerTest {
     @Test
     void a_code_is_mailed_once_and_again_only_if_nobody_knows_what_became_of_it() {
         bench.seed.cluster("c").mail("c", "ops@example.org");
-        Confirmation code = Confirmation.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code = ConfirmationCode.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "a to b", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();

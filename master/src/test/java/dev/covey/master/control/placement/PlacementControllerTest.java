@@ -8,7 +8,7 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.InboundStatus.State;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineBench;
@@ -25,7 +25,7 @@ class PlacementControllerTest {
 
     @BeforeEach
     void oneInboundOnOneWorker() {
-        bench.seed.node("w1", Role.WORKER).inbound("i1", "w1", "");
+        bench.seed.node("w1", NodeRole.WORKER).inbound("i1", "w1", "");
         node(NodeStatus.State.READY);
     }
 

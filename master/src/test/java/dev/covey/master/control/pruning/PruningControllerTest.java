@@ -9,8 +9,8 @@ import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.Permission;
-import dev.covey.model.Role;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
@@ -96,10 +96,10 @@ class PruningControllerTest {
     void sessions_go_when_they_expire_and_tokens_and_join_strings_a_day_later() {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
-        bench.seed.create("t", new TokenSpec(Permission.ADMIN, "hash", "a", Optional.of(soon)));
+        bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
         bench.seed.commit(new Draft(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
-        bench.seed.create("ever", new TokenSpec(Permission.ADMIN, "hash2", "a", Optional.empty()));
-        bench.seed.create("j", JoinStringSpec.atOnce(Set.of(Role.WORKER), "hash", soon, 1, ""));
+        bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
+        bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
         bench.pass(Duration.ofMinutes(3));
         assertThat(bench.resources().get(Type.SESSION, "s")).isEmpty();
         assertThat(bench.resources().get(Type.TOKEN, "t")).isPresent();

@@ -2,14 +2,14 @@ package dev.covey.master.control.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.quorum.Member;
@@ -36,7 +36,7 @@ class QuorumControllerTest {
         final Map<String, Member> members = new TreeMap<>();
         final Set<String> caughtUp = new HashSet<>();
 
-        void set(String node, Seat seat, Endpoint... addresses) {
+        void set(String node, Seat seat, HostPort... addresses) {
             PeerSpec peer = new PeerSpec(node, List.of(addresses));
             boolean leads = node.equals("m1");
             members.put(
@@ -78,8 +78,8 @@ class QuorumControllerTest {
     private final Group group = new Group();
     private final EngineBench bench = new EngineBench(new QuorumController(group));
 
-    private static Endpoint at(String node) {
-        return new Endpoint(node + ".example", 8445);
+    private static HostPort at(String node) {
+        return new HostPort(node + ".example", 8445);
     }
 
     @BeforeEach
@@ -89,10 +89,10 @@ class QuorumControllerTest {
     }
 
     private void master(String id) {
-        node(id, Role.MASTER);
+        node(id, NodeRole.MASTER);
     }
 
-    private void node(String id, Role role) {
+    private void node(String id, NodeRole role) {
         bench.seed.node(id, role);
         bench.seed.status(
                 Kind.NODE,
@@ -102,10 +102,10 @@ class QuorumControllerTest {
     }
 
     private void learner(String id) {
-        learner(id, Role.MASTER);
+        learner(id, NodeRole.MASTER);
     }
 
-    private void learner(String id, Role role) {
+    private void learner(String id, NodeRole role) {
         node(id, role);
         group.set(id, Seat.LEARNER, at(id));
         group.caughtUp.add(id);
@@ -135,7 +135,7 @@ class QuorumControllerTest {
 
     @Test
     void a_second_master_gets_its_vote_together_with_a_witness() {
-        learner("a-witness", Role.WITNESS);
+        learner("a-witness", NodeRole.WITNESS);
         assertThat(asked()).doesNotContain("promote a-witness");
         learner("m2");
         bench.pass(Duration.ofMinutes(1));
@@ -148,7 +148,7 @@ class QuorumControllerTest {
         bench.seed.change(
                 Type.NODE,
                 "an-observer",
-                spec -> spec.withRoles(Set.of(Role.MASTER, Role.OBSERVER)));
+                spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         learner("m2");
         bench.pass(Duration.ofMinutes(1));
         assertThat(asked()).noneMatch(change -> change.startsWith("promote"));
@@ -159,9 +159,9 @@ class QuorumControllerTest {
 
     @Test
     void masters_get_their_votes_before_a_witness() {
-        learner("a-witness", Role.WITNESS);
-        node("m2", Role.MASTER);
-        node("m3", Role.MASTER);
+        learner("a-witness", NodeRole.WITNESS);
+        node("m2", NodeRole.MASTER);
+        node("m3", NodeRole.MASTER);
         group.set("m2", Seat.LEARNER, at("m2"));
         group.set("m3", Seat.LEARNER, at("m3"));
         group.caughtUp.addAll(Set.of("m2", "m3"));
@@ -185,7 +185,7 @@ class QuorumControllerTest {
 
     @Test
     void a_node_that_is_not_ready_is_not_asked_in() {
-        bench.seed.node("m2", Role.MASTER);
+        bench.seed.node("m2", NodeRole.MASTER);
         bench.pass(Duration.ofSeconds(30));
 
         assertThat(bench.started).isEmpty();
@@ -255,7 +255,7 @@ class QuorumControllerTest {
             learner(id);
             group.set(id, Seat.VOTER, at(id));
         }
-        bench.seed.change(Type.NODE, "m1", n -> n.withRoles(Set.of(Role.WORKER)));
+        bench.seed.change(Type.NODE, "m1", n -> n.withRoles(Set.of(NodeRole.WORKER)));
         bench.settle();
 
         assertThat(asked().getLast()).startsWith("hand over to m");

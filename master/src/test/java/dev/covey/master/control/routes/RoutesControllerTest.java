@@ -6,7 +6,7 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.InboundStatus.State;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
@@ -18,7 +18,7 @@ class RoutesControllerTest {
 
     @BeforeEach
     void twoRoutesAndTwoInbounds() {
-        bench.seed.node("w1", Role.WORKER).node("w2", Role.WORKER).route("a").route("b");
+        bench.seed.node("w1", NodeRole.WORKER).node("w2", NodeRole.WORKER).route("a").route("b");
         bench.seed.inbound("i1", "w1", "a").inbound("i2", "w2", "a");
         inbound("i1", State.ACTIVE);
         inbound("i2", State.ACTIVE);

@@ -6,7 +6,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineBench;
 import java.time.Duration;
@@ -29,10 +29,10 @@ final class StandInControllerTest {
     @Test
     void aLostMastersPlaceIsTakenOnceAndInTime() {
         for (String master : List.of("m1", "m2", "m3")) {
-            bench.seed.node(master, Role.MASTER);
+            bench.seed.node(master, NodeRole.MASTER);
             is(master, State.READY);
         }
-        bench.seed.node("w1", Role.WORKER);
+        bench.seed.node("w1", NodeRole.WORKER);
         bench.seed.change(Type.NODE, "w1", spec -> spec.standingIn(60));
         is("w1", State.READY);
         is("m3", State.LOST);

@@ -8,7 +8,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.Role;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.Seed;
@@ -29,11 +29,11 @@ final class VacancyTest {
     @BeforeEach
     void lose() {
         for (String master : List.of("m1", "m2", "m3")) {
-            seed.node(master, Role.MASTER);
+            seed.node(master, NodeRole.MASTER);
             is(master, State.READY);
         }
         for (String worker : List.of("w1", "w2", "w3")) {
-            seed.node(worker, Role.WORKER);
+            seed.node(worker, NodeRole.WORKER);
             is(worker, State.READY);
         }
         place("w1", "", 600);

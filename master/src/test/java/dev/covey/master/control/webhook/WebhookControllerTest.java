@@ -8,7 +8,7 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.Sealed;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
 import dev.covey.runtime.control.EngineBench;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class WebhookControllerTest {
     private static final WebhookSettings SETTINGS =
-            new WebhookSettings("example.org", new Sealed("x"), Severity.WARNING);
+            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING);
 
     private final EngineBench bench = new EngineBench(new WebhookController());
     private int events;

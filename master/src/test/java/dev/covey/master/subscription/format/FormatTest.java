@@ -1,5 +1,6 @@
 package dev.covey.master.subscription.format;
 
+import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.subscription.Golden;
@@ -56,7 +57,7 @@ class FormatTest {
     }
 
     static JsonNode tree(String text) {
-        return dev.covey.model.json.Json.readTree(text.getBytes(StandardCharsets.UTF_8));
+        return Json.readTree(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
@@ -72,7 +73,7 @@ class FormatTest {
             String name =
                     links
                             ? "#" + ShareLinks.encoded(entry.name()) + "\n"
-                            : dev.covey.model.json.Json.text(entry.name());
+                            : Json.text(entry.name());
             assertThat(decoded).contains(name);
         }
     }

@@ -7,7 +7,7 @@ import dev.covey.master.subscription.SubscriptionRequest;
 import dev.covey.master.subscription.Village;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupRequest;
-import dev.covey.model.Endpoint;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.StableAddress;
@@ -105,7 +105,7 @@ final class SubscriptionRelayTest {
     @Test
     void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
-        village.change(1, user -> user.holding(user.credential(), user.subscription(), "other"));
+        village.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         village.seed.commit(new Draft(village.store.view()).delete(village.found(2)));
         village.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
 
@@ -161,7 +161,7 @@ final class SubscriptionRelayTest {
         setPublicAddress("m1", "192.0.2.1");
         assertThat(link()).startsWith("https://192.0.2.9:8443/sub/");
 
-        StableAddress named = virtualIp.withBalancer(Optional.of(new Endpoint("vpn.example", 443)));
+        StableAddress named = virtualIp.withBalancer(Optional.of(new HostPort("vpn.example", 443)));
         village.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(named));
         assertThat(link()).startsWith("https://vpn.example/sub/");
         assertThat(get(1, Optional.empty()).headers())

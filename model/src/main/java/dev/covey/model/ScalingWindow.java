@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param to the end time; on the next day unless it is after the start
  * @param least minimum number of instances, 1-100
  */
-public record Period(
+public record ScalingWindow(
         DayOfWeek first, DayOfWeek last, LocalTime from, LocalTime to, int least, ZoneId zone) {
 
     private static final Pattern TEXT =
@@ -35,18 +35,18 @@ public record Period(
                     .map(day -> day.name().substring(0, 3).toLowerCase(Locale.ROOT))
                     .toList();
 
-    public Period {
-        Check.range("schedules", least, 1, Scale.MOST_MEMBERS);
+    public ScalingWindow {
+        FieldChecks.range("schedules", least, 1, ScalingPolicy.MAX_MEMBERS);
     }
 
     /** Parses the text form. */
-    public static Period parse(String text) {
+    public static ScalingWindow parse(String text) {
         Matcher parts = TEXT.matcher(text.strip());
         try {
             if (parts.matches()) {
                 String last = parts.group(2) == null ? parts.group(1) : parts.group(2);
                 String zone = parts.group(6) == null ? "UTC" : parts.group(6);
-                return new Period(
+                return new ScalingWindow(
                         day(parts.group(1)),
                         day(last),
                         LocalTime.parse(parts.group(3)),
@@ -71,7 +71,7 @@ public record Period(
     }
 
     /** Returns whether the window contains the instant. */
-    public boolean holds(Instant now) {
+    public boolean contains(Instant now) {
         ZonedDateTime there = now.atZone(zone);
         LocalTime time = there.toLocalTime();
         if (from.isBefore(to)) {

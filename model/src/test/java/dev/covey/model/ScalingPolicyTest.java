@@ -7,19 +7,19 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class ScaleTest {
+final class ScalingPolicyTest {
 
-    private static Scale with(String... periods) {
-        return Scale.of(2, 10, 0.7, 0.2, "cpu", 0, List.of(periods));
+    private static ScalingPolicy with(String... periods) {
+        return ScalingPolicy.of(2, 10, 0.7, 0.2, "cpu", 0, List.of(periods));
     }
 
-    private static int least(Scale scale, String at) {
-        return scale.at(Instant.parse(at)).least();
+    private static int least(ScalingPolicy policy, String at) {
+        return policy.at(Instant.parse(at)).least();
     }
 
     @Test
     void thereAreMoreAtSomeTimesOfTheWeek() {
-        Scale office = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
+        ScalingPolicy office = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
         assertThat(least(office, "2026-12-21T06:59:59Z")).as("monday, before eight").isEqualTo(2);
         assertThat(least(office, "2026-12-21T07:00:00Z")).isEqualTo(6);
         assertThat(least(office, "2026-12-21T17:00:00Z")).isEqualTo(2);
@@ -32,8 +32,8 @@ final class ScaleTest {
 
     @Test
     void aFixedNumberCountsWhateverElseIsSaid() {
-        Scale fixed = Scale.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
-        Scale now = fixed.at(Instant.EPOCH);
+        ScalingPolicy fixed = ScalingPolicy.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
+        ScalingPolicy now = fixed.at(Instant.EPOCH);
         assertThat(now.least()).isEqualTo(7);
         assertThat(now.most()).isEqualTo(7);
         assertThat(fixed.scaleBy()).isEqualTo("requests:50");
@@ -53,7 +53,7 @@ final class ScaleTest {
             assertThatThrownBy(() -> with(bad)).as(bad).hasMessageContaining("schedules");
         }
         for (String bad : List.of("", "requests", "requests:0", "cpu:1", "connections:-1")) {
-            assertThatThrownBy(() -> Scale.of(1, 2, 0.7, 0.2, bad, 0, List.of()))
+            assertThatThrownBy(() -> ScalingPolicy.of(1, 2, 0.7, 0.2, bad, 0, List.of()))
                     .as(bad)
                     .hasMessageContaining("scaleBy");
         }

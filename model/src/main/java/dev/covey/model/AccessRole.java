@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /** The access role of an administrator or API token. */
-public enum Permission {
+public enum AccessRole {
     ADMIN,
     VIEWER
 }

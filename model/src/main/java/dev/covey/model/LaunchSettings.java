@@ -15,12 +15,12 @@ import java.util.Optional;
  * @param privileges what its container may do; always the default in a cloud
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
  */
-public record Setting(
+public record LaunchSettings(
         String cloud,
         String network,
         String address,
         String keypair,
-        Optional<Sealed> userData,
+        Optional<SealedSecret> userData,
         ContainerPrivileges privileges,
         CpuReporting cpuReporting) {
     /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
@@ -31,20 +31,20 @@ public record Setting(
     }
 
     /** Runs on workers, without a network, key pair or user data. */
-    public static final Setting NONE = new Setting("", "", "", "", Optional.empty());
+    public static final LaunchSettings NONE = new LaunchSettings("", "", "", "", Optional.empty());
 
     /** Maximum size of user data that OpenStack Nova accepts. */
-    public static final int LONGEST_USER_DATA = 48 * 1024;
+    public static final int MAX_USER_DATA = 48 * 1024;
 
-    private static final int LONGEST = 255;
+    private static final int MAX_LENGTH = 255;
 
     /** With the default privileges and no reporter. */
-    public Setting(
+    public LaunchSettings(
             String cloud,
             String network,
             String address,
             String keypair,
-            Optional<Sealed> userData) {
+            Optional<SealedSecret> userData) {
         this(
                 cloud,
                 network,
@@ -55,14 +55,14 @@ public record Setting(
                 CpuReporting.NONE);
     }
 
-    public Setting {
+    public LaunchSettings {
         // Absent from rows that the previous version wrote.
         privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
         cpuReporting = cpuReporting == null ? CpuReporting.NONE : cpuReporting;
-        Check.text("cloud", cloud, 0, Check.LONGEST_ID);
-        Check.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, LONGEST);
-        Check.text("keypair", keypair, 0, LONGEST);
-        Check.that(
+        FieldChecks.text("cloud", cloud, 0, FieldChecks.MAX_ID);
+        FieldChecks.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, MAX_LENGTH);
+        FieldChecks.text("keypair", keypair, 0, MAX_LENGTH);
+        FieldChecks.that(
                 address.isEmpty() || (cloud.isEmpty() && !network.isEmpty()),
                 "address",
                 "empty unless the instance is in a private network on the workers",
@@ -70,18 +70,18 @@ public record Setting(
     }
 
     /** Returns whether the instance is a cloud server rather than a container on a worker. */
-    public boolean isAbroad() {
+    public boolean runsInCloud() {
         return !cloud.isEmpty();
     }
 
     /** Returns a copy with the given user data. */
-    public Setting with(Sealed other) {
-        return new Setting(
+    public LaunchSettings with(SealedSecret other) {
+        return new LaunchSettings(
                 cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
     }
 
     /** Returns a copy with the given IP address. */
-    public Setting at(String own) {
-        return new Setting(cloud, network, own, keypair, userData, privileges, cpuReporting);
+    public LaunchSettings at(String own) {
+        return new LaunchSettings(cloud, network, own, keypair, userData, privileges, cpuReporting);
     }
 }

@@ -10,18 +10,18 @@ import java.time.Instant;
  * @param triesLeft remaining attempts, 0-5
  * @param given whether the correct code was entered in time
  */
-public record Confirmation(Sealed code, Instant until, int triesLeft, boolean given) {
+public record ConfirmationCode(SealedSecret code, Instant until, int triesLeft, boolean given) {
 
     /** Maximum number of attempts. */
     public static final int TRIES = 5;
 
-    public Confirmation {
-        Check.range("triesLeft", triesLeft, 0, TRIES);
+    public ConfirmationCode {
+        FieldChecks.range("triesLeft", triesLeft, 0, TRIES);
     }
 
     /** Creates an unconfirmed code with all attempts left. */
-    public static Confirmation of(Sealed code, Instant until) {
-        return new Confirmation(code, until, TRIES, false);
+    public static ConfirmationCode of(SealedSecret code, Instant until) {
+        return new ConfirmationCode(code, until, TRIES, false);
     }
 
     /** Returns whether the code can still be entered. */
@@ -30,7 +30,7 @@ public record Confirmation(Sealed code, Instant until, int triesLeft, boolean gi
     }
 
     /** Returns the state after one more attempt. */
-    public Confirmation tried(boolean right) {
-        return new Confirmation(code, until, triesLeft - 1, right);
+    public ConfirmationCode tried(boolean right) {
+        return new ConfirmationCode(code, until, triesLeft - 1, right);
     }
 }

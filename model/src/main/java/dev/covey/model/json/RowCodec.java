@@ -1,10 +1,10 @@
 package dev.covey.model.json;
 
 import dev.covey.model.Kind;
-import dev.covey.model.Meta;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
-import dev.covey.model.Spec;
-import dev.covey.model.Status;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -13,15 +13,15 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Encodes and decodes resources as store rows: one row for metadata and spec, one for the status.
  */
-public final class Rows {
+public final class RowCodec {
 
     /** The content of a specification row. */
-    private record SpecRow(Meta meta, JsonNode spec) {}
+    private record SpecRow(ResourceMeta meta, JsonNode spec) {}
 
-    private Rows() {}
+    private RowCodec() {}
 
     /** Encodes a spec row, preserving unknown fields of the row it replaces. */
-    public static byte[] spec(Meta meta, Spec spec, Optional<byte[]> replaced) {
+    public static byte[] spec(ResourceMeta meta, ResourceSpec spec, Optional<byte[]> replaced) {
         ObjectNode row = Json.object();
         row.set("meta", Json.tree(meta));
         row.set("spec", Json.tree(spec));
@@ -31,7 +31,7 @@ public final class Rows {
     }
 
     /** Encodes a status row, preserving unknown fields of the row it replaces. */
-    public static byte[] status(Status status, Optional<byte[]> replaced) {
+    public static byte[] status(ResourceStatus status, Optional<byte[]> replaced) {
         ObjectNode row = Json.tree(status);
         replaced.map(Json::readTree)
                 .ifPresent(
@@ -40,11 +40,11 @@ public final class Rows {
     }
 
     /** Reads a specification row and, if there is one, the status row beside it. */
-    public static Resource<Spec, Status> read(
+    public static Resource<ResourceSpec, ResourceStatus> read(
             Kind kind, byte[] specRow, long revision, Optional<byte[]> statusRow) {
         SpecRow row = Json.read(specRow, SpecRow.class);
-        Spec spec = Json.read(row.spec(), kind.specType());
-        Optional<Status> status = statusRow.map(s -> Json.read(s, kind.statusType()));
+        ResourceSpec spec = Json.read(row.spec(), kind.specType());
+        Optional<ResourceStatus> status = statusRow.map(s -> Json.read(s, kind.statusType()));
         return new Resource<>(kind, row.meta(), spec, status, revision);
     }
 

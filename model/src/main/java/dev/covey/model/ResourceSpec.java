@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /** The desired state of a resource, as declared by its owner. */
-public sealed interface Spec
+public sealed interface ResourceSpec
         permits ClusterSpec,
                 NodeSpec,
                 JoinStringSpec,

@@ -1,6 +1,6 @@
 package dev.covey.model.json;
 
-import dev.covey.model.StateWord;
+import dev.covey.model.StateEnum;
 import java.io.Serial;
 import java.util.Locale;
 import tools.jackson.databind.cfg.MapperConfig;
@@ -11,7 +11,7 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
  * Tells Jackson how to name enum constants: upper camel case for states, lower camel case
  * otherwise.
  */
-final class EnumWords extends JacksonAnnotationIntrospector {
+final class EnumNameIntrospector extends JacksonAnnotationIntrospector {
 
     @Serial private static final long serialVersionUID = 1;
 
@@ -26,7 +26,7 @@ final class EnumWords extends JacksonAnnotationIntrospector {
 
     static String word(Enum<?> value) {
         StringBuilder word = new StringBuilder();
-        boolean capital = value instanceof StateWord;
+        boolean capital = value instanceof StateEnum;
         for (char c : value.name().toLowerCase(Locale.ROOT).toCharArray()) {
             if (c == '_') {
                 capital = true;

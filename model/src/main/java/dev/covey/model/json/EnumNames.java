@@ -1,17 +1,17 @@
 package dev.covey.model.json;
 
-import dev.covey.model.Check;
+import dev.covey.model.FieldChecks;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** Converts enum constants to and from the names used in JSON, paths, options and messages. */
-public final class Words {
+public final class EnumNames {
 
-    private Words() {}
+    private EnumNames() {}
 
     /** Returns the JSON name of a constant. */
     public static String of(Enum<?> value) {
-        return EnumWords.word(value);
+        return EnumNameIntrospector.word(value);
     }
 
     /** Parses a name, ignoring case. The error for an unknown name lists the valid ones. */
@@ -22,12 +22,12 @@ public final class Words {
                 .findFirst()
                 .orElseGet(
                         () -> {
-                            Check.that(false, field, "one of " + all(all), word);
+                            FieldChecks.that(false, field, "one of " + all(all), word);
                             throw new IllegalStateException();
                         });
     }
 
     private static String all(Enum<?>[] values) {
-        return Arrays.stream(values).map(Words::of).collect(Collectors.joining(", "));
+        return Arrays.stream(values).map(EnumNames::of).collect(Collectors.joining(", "));
     }
 }

@@ -6,25 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class SubnetTest {
+final class PrivateSubnetTest {
 
     @Test
     void itsAddressesAreThoseBetweenTheGatewayAndTheLast() {
-        Subnet small = Subnet.parse("10.200.3.16/28");
+        PrivateSubnet small = PrivateSubnet.parse("10.200.3.16/28");
         assertThat(small.gateway()).isEqualTo("10.200.3.17");
-        assertThat(small.room()).isEqualTo(13);
+        assertThat(small.capacity()).isEqualTo(13);
         assertThat(small.address(0)).isEqualTo("10.200.3.18");
         assertThat(small.address(12)).isEqualTo("10.200.3.30");
         assertThat(small).hasToString("10.200.3.16/28");
-        assertThat(Subnet.parse("192.168.0.0/16").address(65_532)).isEqualTo("192.168.255.254");
+        assertThat(PrivateSubnet.parse("192.168.0.0/16").address(65_532)).isEqualTo("192.168.255.254");
     }
 
     @Test
     void rangesThatShareAnAddressOverlap() {
-        Subnet wide = Subnet.parse("10.200.0.0/16");
-        assertThat(wide.overlaps(Subnet.parse("10.200.7.0/24"))).isTrue();
-        assertThat(Subnet.parse("10.200.7.0/24").overlaps(wide)).isTrue();
-        assertThat(wide.overlaps(Subnet.parse("10.201.0.0/16"))).isFalse();
+        PrivateSubnet wide = PrivateSubnet.parse("10.200.0.0/16");
+        assertThat(wide.overlaps(PrivateSubnet.parse("10.200.7.0/24"))).isTrue();
+        assertThat(PrivateSubnet.parse("10.200.7.0/24").overlaps(wide)).isTrue();
+        assertThat(wide.overlaps(PrivateSubnet.parse("10.201.0.0/16"))).isFalse();
     }
 
     @Test
@@ -38,7 +38,7 @@ final class SubnetTest {
                         "10.0.300.0/24",
                         "10.0.0.0",
                         "::1/24")) {
-            assertThatThrownBy(() -> Subnet.parse(bad))
+            assertThatThrownBy(() -> PrivateSubnet.parse(bad))
                     .as(bad)
                     .isInstanceOf(ProblemException.class);
         }

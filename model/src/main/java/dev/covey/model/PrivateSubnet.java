@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
  * @param first the network address as an integer
  * @param bits the prefix length, 16-28
  */
-public record Subnet(int first, int bits) {
+public record PrivateSubnet(int first, int bits) {
 
-    private static final int LEAST_BITS = 16;
-    private static final int MOST_BITS = 28;
+    private static final int MIN_BITS = 16;
+    private static final int MAX_BITS = 28;
 
-    public Subnet {
-        Check.range("range", bits, LEAST_BITS, MOST_BITS);
-        Check.that(
+    public PrivateSubnet {
+        FieldChecks.range("range", bits, MIN_BITS, MAX_BITS);
+        FieldChecks.that(
                 isPrivate(first), "range", "private addresses, such as 10.200.0.0/16", text(first));
-        Check.that(
+        FieldChecks.that(
                 (first & ((1 << (32 - bits)) - 1)) == 0,
                 "range",
                 "one that begins at %s".formatted(text(first & -(1 << (32 - bits)))),
@@ -31,14 +31,14 @@ public record Subnet(int first, int bits) {
     }
 
     /** Parses CIDR notation, such as {@code 10.200.0.0/16}. */
-    public static Subnet parse(String text) {
-        Check.that(
+    public static PrivateSubnet parse(String text) {
+        FieldChecks.that(
                 text.matches("([0-9]{1,3}\\.){3}[0-9]{1,3}/[0-9]{1,2}"),
                 "range",
                 "a range such as 10.200.0.0/16",
                 text);
         int slash = text.indexOf('/');
-        return new Subnet(
+        return new PrivateSubnet(
                 number(text.substring(0, slash)), Integer.parseInt(text.substring(slash + 1)));
     }
 
@@ -46,7 +46,7 @@ public record Subnet(int first, int bits) {
         int number = 0;
         for (String part : address.split("\\.")) {
             int value = Integer.parseInt(part);
-            Check.that(value < 256, "range", "numbers up to 255", address);
+            FieldChecks.that(value < 256, "range", "numbers up to 255", address);
             number = number << 8 | value;
         }
         return number;
@@ -59,14 +59,14 @@ public record Subnet(int first, int bits) {
     }
 
     /** Returns the number of addresses available to instances. */
-    public int room() {
+    public int capacity() {
         return (1 << (32 - bits)) - 3;
     }
 
     /**
      * The address of an instance.
      *
-     * @param number from 0 to {@link #room} - 1
+     * @param number from 0 to {@link #capacity} - 1
      */
     public String address(int number) {
         return text(first + 2 + number);
@@ -78,7 +78,7 @@ public record Subnet(int first, int bits) {
     }
 
     /** Returns whether the ranges overlap. */
-    public boolean overlaps(Subnet other) {
+    public boolean overlaps(PrivateSubnet other) {
         int shift = 32 - Math.min(bits, other.bits);
         return first >>> shift == other.first >>> shift;
     }

@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /** The observed state of a resource. Each kind's status has exactly one writer. */
-public sealed interface Status
+public sealed interface ResourceStatus
         permits ClusterStatus,
                 NodeStatus,
                 JoinStringStatus,

@@ -12,29 +12,29 @@ import java.util.Locale;
  * @param growAbove utilization, 0-1, above which to scale out
  * @param shrinkBelow utilization below which to scale in; less than {@code growAbove}
  * @param measure the metric to scale by
- * @param full the metric's value for one fully loaded instance; 1 for {@link Measure#CPU}, which is
+ * @param full the metric's value for one fully loaded instance; 1 for {@link Metric#CPU}, which is
  *     a fraction
  * @param fixed a fixed size that overrides autoscaling; 0 for none
  * @param periods weekly windows with a higher minimum size
  */
-public record Scale(
+public record ScalingPolicy(
         int least,
         int most,
         double growAbove,
         double shrinkBelow,
-        Measure measure,
+        Metric measure,
         int full,
         int fixed,
         List<String> periods) {
 
     /** Maximum number of instances in an elastic cluster. */
-    static final int MOST_MEMBERS = 100;
+    static final int MAX_MEMBERS = 100;
 
-    private static final int MOST_PERIODS = 16;
-    private static final int FULLEST = 1_000_000;
+    private static final int MAX_PERIODS = 16;
+    private static final int MAX_CAPACITY = 1_000_000;
 
     /** The metric that utilization is computed from. */
-    public enum Measure {
+    public enum Metric {
         /** CPU usage relative to the flavor's limit. */
         CPU,
         /** Requests per second; for TCP, new connections per second. */
@@ -43,11 +43,11 @@ public record Scale(
         CONNECTIONS;
 
         /** Reads {@code cpu}, {@code requests:N} or {@code connections:N}. */
-        static Measure parse(String text) {
-            for (Measure measure : values()) {
-                String word = measure.name().toLowerCase(Locale.ROOT);
-                if (text.matches(measure == CPU ? word : word + ":[1-9][0-9]{0,6}")) {
-                    return measure;
+        static Metric parse(String text) {
+            for (Metric metric : values()) {
+                String word = metric.name().toLowerCase(Locale.ROOT);
+                if (text.matches(metric == CPU ? word : word + ":[1-9][0-9]{0,6}")) {
+                    return metric;
                 }
             }
             throw new ProblemException(
@@ -59,37 +59,37 @@ public record Scale(
         }
     }
 
-    public Scale {
-        Check.range("minSize", least, 1, MOST_MEMBERS);
-        Check.range("maxSize", most, 1, MOST_MEMBERS);
-        Check.that(least <= most, "maxSize", "at least minSize, " + least, most);
-        Check.that(
+    public ScalingPolicy {
+        FieldChecks.range("minSize", least, 1, MAX_MEMBERS);
+        FieldChecks.range("maxSize", most, 1, MAX_MEMBERS);
+        FieldChecks.that(least <= most, "maxSize", "at least minSize, " + least, most);
+        FieldChecks.that(
                 growAbove >= 0.05 && growAbove <= 1,
                 "scaleOutThreshold",
                 "a fraction from 0.05 to 1",
                 growAbove);
-        Check.that(
+        FieldChecks.that(
                 shrinkBelow >= 0 && shrinkBelow < growAbove,
                 "scaleInThreshold",
                 "a fraction from 0 to less than scaleOutThreshold, " + growAbove,
                 shrinkBelow);
-        Check.range("scaleBy", full, 1, FULLEST);
-        Check.that(
+        FieldChecks.range("scaleBy", full, 1, MAX_CAPACITY);
+        FieldChecks.that(
                 fixed == 0 || (fixed >= least && fixed <= most),
                 "fixedSize",
                 "a number from %d to %d, or 0 to scale by load".formatted(least, most),
                 fixed);
-        Check.most("schedules", periods.size(), MOST_PERIODS);
-        periods = periods.stream().map(text -> Period.parse(text).toString()).toList();
+        FieldChecks.maxCount("schedules", periods.size(), MAX_PERIODS);
+        periods = periods.stream().map(text -> ScalingWindow.parse(text).toString()).toList();
         for (String each : periods) {
-            int then = Period.parse(each).least();
-            Check.that(then <= most, "schedules", "no more than maxSize, " + most, then);
+            int then = ScalingWindow.parse(each).least();
+            FieldChecks.that(then <= most, "schedules", "no more than maxSize, " + most, then);
         }
     }
 
     /** Creates a policy that scales by CPU, without schedules. */
-    public Scale(int least, int most, double growAbove, double shrinkBelow) {
-        this(least, most, growAbove, shrinkBelow, Measure.CPU, 1, 0, List.of());
+    public ScalingPolicy(int least, int most, double growAbove, double shrinkBelow) {
+        this(least, most, growAbove, shrinkBelow, Metric.CPU, 1, 0, List.of());
     }
 
     /**
@@ -97,7 +97,7 @@ public record Scale(
      *
      * @param scaleBy see {@link #scaleBy}
      */
-    public static Scale of(
+    public static ScalingPolicy of(
             int least,
             int most,
             double growAbove,
@@ -105,12 +105,12 @@ public record Scale(
             String scaleBy,
             int fixed,
             List<String> periods) {
-        Measure measure = Measure.parse(scaleBy);
+        Metric metric = Metric.parse(scaleBy);
         int full =
-                measure == Measure.CPU
+                metric == Metric.CPU
                         ? 1
                         : Integer.parseInt(scaleBy.substring(scaleBy.indexOf(':') + 1));
-        return new Scale(least, most, growAbove, shrinkBelow, measure, full, fixed, periods);
+        return new ScalingPolicy(least, most, growAbove, shrinkBelow, metric, full, fixed, periods);
     }
 
     /**
@@ -118,23 +118,23 @@ public record Scale(
      */
     public String scaleBy() {
         String word = measure.name().toLowerCase(Locale.ROOT);
-        return measure == Measure.CPU ? word : word + ":" + full;
+        return measure == Metric.CPU ? word : word + ":" + full;
     }
 
     /** Clamps a size to the minimum and maximum. */
-    public int within(int size) {
+    public int clamp(int size) {
         return Math.clamp(size, least, most);
     }
 
     /** Returns a copy with the bounds in effect at an instant, given schedules and a fixed size. */
-    public Scale at(Instant now) {
+    public ScalingPolicy at(Instant now) {
         int floor =
                 periods.stream()
-                        .map(Period::parse)
-                        .filter(period -> period.holds(now))
-                        .mapToInt(Period::least)
+                        .map(ScalingWindow::parse)
+                        .filter(window -> window.contains(now))
+                        .mapToInt(ScalingWindow::least)
                         .reduce(least, Math::max);
-        return new Scale(
+        return new ScalingPolicy(
                 fixed == 0 ? floor : fixed,
                 fixed == 0 ? most : fixed,
                 growAbove,

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
  * Validates the fields of records and API inputs. Each failure is thrown as a {@link
  * Problem.Invalid}.
  */
-public final class Check {
+public final class FieldChecks {
 
     /** Maximum length of an id. */
-    public static final int LONGEST_ID = 64;
+    public static final int MAX_ID = 64;
 
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
     private static final Pattern NAME =
@@ -17,7 +17,7 @@ public final class Check {
     private static final Pattern HOST =
             Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|[0-9A-Fa-f:.]{2,45}");
 
-    private Check() {}
+    private FieldChecks() {}
 
     /** Throws unless the condition holds. */
     public static void that(boolean holds, String field, String expected, Object found) {
@@ -75,7 +75,7 @@ public final class Check {
     }
 
     /** Validates that a count does not exceed a maximum. */
-    public static void most(String field, int count, int most) {
+    public static void maxCount(String field, int count, int most) {
         that(count <= most, field, "at most " + most + " entries", count);
     }
 

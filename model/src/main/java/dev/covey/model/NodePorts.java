@@ -10,24 +10,24 @@ import java.util.Set;
  * @param raft between masters, mutual TLS
  * @param inbound suggested port for the node's first inbound
  */
-public record Ports(int https, int agents, int raft, int inbound) {
+public record NodePorts(int https, int agents, int raft, int inbound) {
 
     /** The base of the default ports. */
     public static final int DEFAULT_BASE = 8440;
 
     private static final int TUNNELS_OFFSET = 7;
 
-    public Ports {
-        Check.port("ports.https", https);
-        Check.port("ports.agents", agents);
-        Check.port("ports.raft", raft);
-        Check.port("ports.inbound", inbound);
+    public NodePorts {
+        FieldChecks.port("ports.https", https);
+        FieldChecks.port("ports.agents", agents);
+        FieldChecks.port("ports.raft", raft);
+        FieldChecks.port("ports.inbound", inbound);
     }
 
     /** The ports that follow from a base: base + 3, + 4, + 5, + 6. */
-    public static Ports at(int base) {
-        Check.range("port-base", base, 1, 65520);
-        return new Ports(base + 3, base + 4, base + 5, base + 6);
+    public static NodePorts at(int base) {
+        FieldChecks.range("port-base", base, 1, 65520);
+        return new NodePorts(base + 3, base + 4, base + 5, base + 6);
     }
 
     /** Returns the ports reserved for the node itself, excluding inbounds. */
@@ -36,7 +36,7 @@ public record Ports(int https, int agents, int raft, int inbound) {
     }
 
     /** Returns the UDP port for private network tunnels: base + 7. */
-    public static int tunnels(Ports of) {
+    public static int tunnels(NodePorts of) {
         return of.https() - 3 + TUNNELS_OFFSET;
     }
 }

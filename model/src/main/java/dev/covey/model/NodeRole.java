@@ -1,7 +1,7 @@
 package dev.covey.model;
 
 /** The roles that a node can have in the cluster. */
-public enum Role {
+public enum NodeRole {
     MASTER,
     WORKER,
     WITNESS,

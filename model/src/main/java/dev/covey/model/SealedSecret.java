@@ -6,7 +6,7 @@ package dev.covey.model;
  *
  * @param box base64url of key id, nonce and ciphertext
  */
-public record Sealed(String box) {
+public record SealedSecret(String box) {
 
     @Override
     public String toString() {
