@@ -1,7 +1,7 @@
 package dev.covey.kv;
 
-import dev.covey.kv.tree.Editor;
-import dev.covey.kv.tree.Tree;
+import dev.covey.kv.tree.TreeEditor;
+import dev.covey.kv.tree.PersistentTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +21,7 @@ public final class KeySpace {
     public static final long MAX_HISTORY_BYTES = 16 << 20;
 
     private final long revision;
-    private final Tree<Bytes, KeyValue> index;
+    private final PersistentTree<Bytes, KeyValue> index;
     private final Totals totals;
     private final History history;
 
@@ -33,9 +33,9 @@ public final class KeySpace {
         }
     }
 
-    private record History(Tree<Long, Commit> commits, long bytes) {
-        History with(Commit commit) {
-            Editor<Long, Commit> next = commits.edit();
+    private record History(PersistentTree<Long, KeySpaceCommit> commits, long bytes) {
+        History with(KeySpaceCommit commit) {
+            TreeEditor<Long, KeySpaceCommit> next = commits.edit();
             next.put(commit.revision(), commit);
             long size = bytes + commit.heapBytes();
             while (size > MAX_HISTORY_BYTES && next.size() > 1) {
@@ -47,7 +47,7 @@ public final class KeySpace {
         }
     }
 
-    private KeySpace(long revision, Tree<Bytes, KeyValue> index, Totals totals, History history) {
+    private KeySpace(long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
         this.revision = revision;
         this.index = index;
         this.totals = totals;
@@ -56,13 +56,13 @@ public final class KeySpace {
 
     /** Returns a key space with these distinct keys and no history. */
     public static KeySpace of(long revision, List<KeyValue> keys) {
-        Editor<Bytes, KeyValue> index = Tree.<Bytes, KeyValue>empty().edit();
+        TreeEditor<Bytes, KeyValue> index = PersistentTree.<Bytes, KeyValue>empty().edit();
         Totals totals = new Totals(0, 0);
         for (KeyValue kv : keys) {
             index.put(kv.key(), kv);
             totals = totals.plus(1, kv);
         }
-        return new KeySpace(revision, index.tree(), totals, new History(Tree.empty(), 0));
+        return new KeySpace(revision, index.tree(), totals, new History(PersistentTree.empty(), 0));
     }
 
     /** Returns the revision of the last commit. */
@@ -115,23 +115,23 @@ public final class KeySpace {
      *
      * @throws IllegalArgumentException if the revision is below the {@link #floor}
      */
-    public List<Commit> commitsAfter(long after, KeyRange range, int enough) {
+    public List<KeySpaceCommit> commitsAfter(long after, KeyRange range, int enough) {
         if (after < floor()) {
             throw new IllegalArgumentException("Compacted: " + after + " < " + floor());
         }
-        List<Commit> commits = new ArrayList<>();
+        List<KeySpaceCommit> commits = new ArrayList<>();
         int[] found = {0};
         history.commits()
                 .walk(
                         after + 1,
                         null,
                         (at, commit) -> {
-                            List<Event> events =
+                            List<KeyEvent> events =
                                     commit.events().stream()
                                             .filter(e -> range.contains(e.key()))
                                             .toList();
                             if (!events.isEmpty()) {
-                                commits.add(new Commit(at, events));
+                                commits.add(new KeySpaceCommit(at, events));
                             }
                             found[0] += events.size();
                             return found[0] < enough;
@@ -140,10 +140,10 @@ public final class KeySpace {
     }
 
     /** Evaluates a compare as etcd does. */
-    public boolean holds(Txn.Compare compare) {
+    public boolean holds(KvTransaction.Compare compare) {
         return switch (compare) {
-            case Txn.ModifiedAt(Bytes key, long at) -> modRevision(key) == at;
-            case Txn.NotModifiedAfter(KeyRange keys, long at) ->
+            case KvTransaction.ModifiedAt(Bytes key, long at) -> modRevision(key) == at;
+            case KvTransaction.NotModifiedAfter(KeyRange keys, long at) ->
                     list(keys).stream().allMatch(kv -> kv.modRevision() <= at);
         };
     }
@@ -155,19 +155,19 @@ public final class KeySpace {
     }
 
     /** Returns the key space after a transaction, or empty if one of its compares fails. */
-    public Optional<KeySpace> execute(Txn txn) {
-        return txn.compares().stream().allMatch(this::holds)
-                ? Optional.of(apply(txn.writes()))
+    public Optional<KeySpace> execute(KvTransaction transaction) {
+        return transaction.compares().stream().allMatch(this::holds)
+                ? Optional.of(apply(transaction.writes()))
                 : Optional.empty();
     }
 
     /** Applies writes as the next revision. As in etcd, deleting absent keys takes no revision. */
-    public KeySpace apply(List<Txn.Write> writes) {
+    public KeySpace apply(List<KvTransaction.Write> writes) {
         long at = revision + 1;
-        Editor<Bytes, KeyValue> next = index.edit();
+        TreeEditor<Bytes, KeyValue> next = index.edit();
         Totals sums = totals;
-        List<Event> events = new ArrayList<>();
-        for (Txn.Write write : writes) {
+        List<KeyEvent> events = new ArrayList<>();
+        for (KvTransaction.Write write : writes) {
             KeyValue old = next.get(write.key());
             Bytes value = write.value();
             sums = sums.plus(-1, old);
@@ -183,14 +183,14 @@ public final class KeySpace {
                                         old.version() + 1);
                 next.put(kv.key(), kv);
                 sums = sums.plus(1, kv);
-                events.add(new Event(Event.Kind.PUT, kv, old));
+                events.add(new KeyEvent(KeyEvent.Kind.PUT, kv, old));
             } else if (old != null) {
                 next.remove(old.key());
-                events.add(new Event(Event.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
+                events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
             }
         }
         return events.isEmpty()
                 ? this
-                : new KeySpace(at, next.tree(), sums, history.with(new Commit(at, events)));
+                : new KeySpace(at, next.tree(), sums, history.with(new KeySpaceCommit(at, events)));
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class KeySpaceTest {
 
-    private static List<Txn.Write> put(String key, String value) {
-        return List.of(new Txn.Write(Bytes.of(key), Bytes.of(value)));
+    private static List<KvTransaction.Write> put(String key, String value) {
+        return List.of(new KvTransaction.Write(Bytes.of(key), Bytes.of(value)));
     }
 
     private final KeySpace keys =
@@ -25,7 +25,7 @@ class KeySpaceTest {
                     .apply(put("b", "2"))
                     .apply(put("a", "3"))
                     .apply(put("c", "4"))
-                    .apply(List.of(new Txn.Write(Bytes.of("b"), null)));
+                    .apply(List.of(new KvTransaction.Write(Bytes.of("b"), null)));
 
     @Test
     void theHashDependsOnTheContentAndNotOnHowItCameAbout() {
@@ -38,7 +38,7 @@ class KeySpaceTest {
     @Test
     void theHistoryIsBoundedByBytes() {
         KeySpace many = keys;
-        List<Txn.Write> megabyte = put("big", "x".repeat(1 << 20));
+        List<KvTransaction.Write> megabyte = put("big", "x".repeat(1 << 20));
         for (int i = 0; i < 40; i++) {
             many = many.apply(megabyte);
         }

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.RequestLog;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -39,7 +39,7 @@ final class Compactor {
     private void pruneRequests() {
         while (local.mirror.keys().revision() - prunedAt >= PRUNE_BATCH) {
             KeySpace keys = local.mirror.keys();
-            Optional<Txn> prune = RequestLog.prune(keys, REMEMBERED_REQUESTS, PRUNE_BATCH);
+            Optional<KvTransaction> prune = RequestLog.prune(keys, REMEMBERED_REQUESTS, PRUNE_BATCH);
             if (prune.isEmpty()) {
                 prunedAt = keys.revision();
             } else {

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Leadership;
 import dev.covey.runtime.store.Standing;
@@ -75,7 +75,7 @@ final class LeadershipTracker implements Leadership {
                 && claiming.isDone()
                 && local.mirror.isLoaded()
                 && local.config.mode() != StoreConfig.Mode.WITNESS) {
-            Txn takeOver = LeaderClaim.takeOver(keys, local.node(), local.status().getTerm());
+            KvTransaction takeOver = LeaderClaim.takeOver(keys, local.node(), local.status().getTerm());
             claiming = local.client.txn(takeOver).thenCompose(this::claimed);
         }
     }

@@ -3,7 +3,7 @@ package dev.covey.store;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.Ids;
@@ -215,20 +215,20 @@ public record OfflineStore(Path program, String node) {
         }
 
         void fill(KeySpace keys) {
-            List<Txn.Write> batch = new ArrayList<>();
+            List<KvTransaction.Write> batch = new ArrayList<>();
             long bytes = 0;
             for (KeyValue kv : keys.list(KeyRange.all())) {
                 long size = (long) kv.key().length() + kv.value().length();
                 if (batch.size() == Transaction.MAX_CHANGES
                         || bytes + size > Transaction.MAX_BYTES) {
-                    client.txn(new Txn(List.of(), batch)).join();
+                    client.txn(new KvTransaction(List.of(), batch)).join();
                     batch.clear();
                     bytes = 0;
                 }
-                batch.add(new Txn.Write(kv.key(), kv.value()));
+                batch.add(new KvTransaction.Write(kv.key(), kv.value()));
                 bytes += size;
             }
-            client.txn(new Txn(List.of(), batch)).join();
+            client.txn(new KvTransaction(List.of(), batch)).join();
         }
 
         @Override

@@ -1,8 +1,8 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.dist.program.Home;
-import dev.covey.kv.Commit;
-import dev.covey.kv.Event;
+import dev.covey.kv.KeySpaceCommit;
+import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
@@ -37,17 +37,17 @@ public record Divergence(List<LostChange> changes, boolean exact) {
                     shared == had.last());
         }
         // The history is compacted, but each row still says when it was last written.
-        Map<Long, List<Event>> written = new TreeMap<>();
+        Map<Long, List<KeyEvent>> written = new TreeMap<>();
         for (KeyValue row : keys.list(KeyRange.all())) {
             if (row.modRevision() > shared) {
                 written.computeIfAbsent(row.modRevision(), _ -> new ArrayList<>())
-                        .add(new Event(Event.Kind.PUT, row, null));
+                        .add(new KeyEvent(KeyEvent.Kind.PUT, row, null));
             }
         }
         return new Divergence(
                 LostChange.of(
                         written.entrySet().stream()
-                                .map(each -> new Commit(each.getKey(), each.getValue()))
+                                .map(each -> new KeySpaceCommit(each.getKey(), each.getValue()))
                                 .toList()),
                 false);
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.command;
 
 import dev.covey.kv.Bytes;
-import dev.covey.kv.Event;
+import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
@@ -35,8 +35,8 @@ final class Earlier {
                         ? keys.list(specs).stream()
                         : keys.commitsAfter(revision - 1, specs, 1).stream()
                                 .flatMap(commit -> commit.events().stream())
-                                .filter(event -> event.kind() == Event.Kind.PUT)
-                                .map(Event::current);
+                                .filter(event -> event.kind() == KeyEvent.Kind.PUT)
+                                .map(KeyEvent::current);
         return versions.filter(kv -> kv.modRevision() == revision).findFirst();
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.recovery;
 
 import dev.covey.kv.Bytes;
-import dev.covey.kv.Commit;
-import dev.covey.kv.Event;
+import dev.covey.kv.KeySpaceCommit;
+import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeyValue;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
@@ -40,14 +40,14 @@ public record LostChange(
     private static final Set<Kind> NOT_SHOWN = EnumSet.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION);
 
     /** Extracts the changes to user-visible resources from commits. */
-    public static List<LostChange> of(List<Commit> commits) {
+    public static List<LostChange> of(List<KeySpaceCommit> commits) {
         List<LostChange> changes = new ArrayList<>();
-        for (Commit commit : commits) {
+        for (KeySpaceCommit commit : commits) {
             Optional<Resource<ResourceSpec, ResourceStatus>> audit =
                     commit.events().stream()
                             .flatMap(event -> resource(event.current(), Kind.AUDIT).stream())
                             .findFirst();
-            for (Event event : commit.events()) {
+            for (KeyEvent event : commit.events()) {
                 change(event, audit).ifPresent(changes::add);
             }
         }
@@ -55,12 +55,12 @@ public record LostChange(
     }
 
     private static Optional<LostChange> change(
-            Event event, Optional<Resource<ResourceSpec, ResourceStatus>> audit) {
+            KeyEvent event, Optional<Resource<ResourceSpec, ResourceStatus>> audit) {
         Optional<Kind> kind = kind(event.key()).filter(k -> !NOT_SHOWN.contains(k));
         if (kind.isEmpty()) {
             return Optional.empty();
         }
-        boolean deleted = event.kind() == Event.Kind.DELETE;
+        boolean deleted = event.kind() == KeyEvent.Kind.DELETE;
         @Nullable KeyValue told = deleted ? event.previous() : event.current();
         String name =
                 Optional.ofNullable(told)
@@ -79,8 +79,8 @@ public record LostChange(
                         audit.map(line -> ((AuditSpec) line.spec()).actor()).orElse("")));
     }
 
-    private static String what(Event event) {
-        if (event.kind() == Event.Kind.DELETE) {
+    private static String what(KeyEvent event) {
+        if (event.kind() == KeyEvent.Kind.DELETE) {
             return "deleted";
         }
         return event.current().version() == 1 ? "created" : "changed";

@@ -1,13 +1,13 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Commit;
+import dev.covey.kv.KeySpaceCommit;
 import java.util.List;
 
 /** A notification from a store watch: changes, a bookmark or the end of the watch. */
 public sealed interface Batch {
 
     /** All changes of one revision within the watched range, in order. */
-    record Changes(Commit commit) implements Batch {
+    record Changes(KeySpaceCommit commit) implements Batch {
         /** The revision. */
         public long revision() {
             return commit.revision();

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Commit;
+import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import java.util.List;
@@ -50,7 +50,7 @@ class Feed implements Watch {
     /**
      * Schedules delivery of a commit, or skips it without a wake-up if it touches no watched key.
      */
-    void offer(Commit commit) {
+    void offer(KeySpaceCommit commit) {
         boolean touched = commit.events().stream().anyMatch(event -> keys.contains(event.key()));
         if (touched || !wakeup.unlessRunning(() -> skip(commit.revision()))) {
             wake();
@@ -106,9 +106,9 @@ class Feed implements Watch {
 
     /** Delivers one chunk and returns whether more may remain. */
     private boolean deliverFrom(KeySpace space) {
-        List<Commit> commits = space.commitsAfter(delivered, keys, CHUNK);
+        List<KeySpaceCommit> commits = space.commitsAfter(delivered, keys, CHUNK);
         int events = 0;
-        for (Commit commit : commits) {
+        for (KeySpaceCommit commit : commits) {
             if (closed) {
                 return false;
             }

@@ -3,7 +3,7 @@ package dev.covey.runtime.store;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.model.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +34,10 @@ public record LeaderClaim(String node, Epoch epoch, long revision) {
      * Returns the transaction that replaces the claim in {@code keys} with a higher one. The new
      * epoch takes the Raft term as its number where it can, so that operators can relate the two.
      */
-    public static Txn takeOver(KeySpace keys, String node, long term) {
+    public static KvTransaction takeOver(KeySpace keys, String node, long term) {
         long number = Math.max(term, of(keys).map(old -> old.epoch().term() + 1).orElse(1L));
-        return new Txn(
-                List.of(new Txn.ModifiedAt(KEY, keys.modRevision(KEY))),
-                List.of(new Txn.Write(KEY, Bytes.of(node + " " + number))));
+        return new KvTransaction(
+                List.of(new KvTransaction.ModifiedAt(KEY, keys.modRevision(KEY))),
+                List.of(new KvTransaction.Write(KEY, Bytes.of(node + " " + number))));
     }
 }

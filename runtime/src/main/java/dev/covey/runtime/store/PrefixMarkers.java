@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import java.util.List;
 
 /**
@@ -24,12 +24,12 @@ final class PrefixMarkers {
         return Bytes.of(PREFIX + key.substring(0, last + 1));
     }
 
-    static List<Txn.Compare> unchanged(String prefix, long since) {
+    static List<KvTransaction.Compare> unchanged(String prefix, long since) {
         KeyRange below = KeyRange.prefix(Bytes.of(PREFIX + prefix));
-        Txn.Compare inner = new Txn.NotModifiedAfter(below, since);
+        KvTransaction.Compare inner = new KvTransaction.NotModifiedAfter(below, since);
         Bytes enclosing = markerOf(prefix);
         return below.contains(enclosing)
                 ? List.of(inner)
-                : List.of(inner, new Txn.NotModifiedAfter(KeyRange.single(enclosing), since));
+                : List.of(inner, new KvTransaction.NotModifiedAfter(KeyRange.single(enclosing), since));
     }
 }

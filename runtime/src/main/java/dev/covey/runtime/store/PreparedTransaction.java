@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeySpace;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -58,36 +58,36 @@ public record PreparedTransaction(Transaction transaction, LeaderClaim claim, Ke
     }
 
     /** Returns what the database is to execute. */
-    public Txn txn() {
-        List<Txn.Compare> compares = new ArrayList<>();
-        compares.add(new Txn.ModifiedAt(LeaderClaim.KEY, claim.revision()));
+    public KvTransaction txn() {
+        List<KvTransaction.Compare> compares = new ArrayList<>();
+        compares.add(new KvTransaction.ModifiedAt(LeaderClaim.KEY, claim.revision()));
         transaction.conditions().forEach(condition -> compares.addAll(compares(condition)));
-        List<Txn.Write> writes = new ArrayList<>(writes(transaction.changes()));
+        List<KvTransaction.Write> writes = new ArrayList<>(writes(transaction.changes()));
         RequestId id = transaction.requestId();
         if (id != null && !writes.isEmpty()) {
             compares.addAll(RequestLog.stillNew(keys, id));
             writes.add(RequestLog.remember(id));
         }
-        return new Txn(compares, writes);
+        return new KvTransaction(compares, writes);
     }
 
     /** Returns the writes that make these changes and mark their prefixes. */
-    public static List<Txn.Write> writes(List<Change> changes) {
-        List<Txn.Write> writes = new ArrayList<>();
+    public static List<KvTransaction.Write> writes(List<Change> changes) {
+        List<KvTransaction.Write> writes = new ArrayList<>();
         Set<Bytes> markers = new LinkedHashSet<>();
         for (Change change : changes) {
             Bytes value = change instanceof Change.Put put ? Bytes.wrap(put.value()) : null;
-            writes.add(new Txn.Write(Bytes.of(change.key()), value));
+            writes.add(new KvTransaction.Write(Bytes.of(change.key()), value));
             markers.add(PrefixMarkers.markerOf(change.key()));
         }
-        markers.forEach(marker -> writes.add(new Txn.Write(marker, Bytes.EMPTY)));
+        markers.forEach(marker -> writes.add(new KvTransaction.Write(marker, Bytes.EMPTY)));
         return writes;
     }
 
-    static List<Txn.Compare> compares(Condition condition) {
+    static List<KvTransaction.Compare> compares(Condition condition) {
         return switch (condition) {
             case Condition.RowAt(String key, long revision) ->
-                    List.of(new Txn.ModifiedAt(Bytes.of(key), revision));
+                    List.of(new KvTransaction.ModifiedAt(Bytes.of(key), revision));
             case Condition.PrefixUnchanged(String prefix, long since) ->
                     PrefixMarkers.unchanged(prefix, since);
         };

@@ -4,7 +4,7 @@ import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,26 +48,26 @@ public final class RequestLog {
     }
 
     /** Returns compares that hold while {@link #outcome} stays empty. */
-    static List<Txn.Compare> stillNew(KeySpace keys, RequestId id) {
-        return List.of(new Txn.ModifiedAt(key(id), 0), floorUnchanged(keys));
+    static List<KvTransaction.Compare> stillNew(KeySpace keys, RequestId id) {
+        return List.of(new KvTransaction.ModifiedAt(key(id), 0), floorUnchanged(keys));
     }
 
-    private static Txn.Compare floorUnchanged(KeySpace keys) {
-        return new Txn.ModifiedAt(FLOOR, keys.modRevision(FLOOR));
+    private static KvTransaction.Compare floorUnchanged(KeySpace keys) {
+        return new KvTransaction.ModifiedAt(FLOOR, keys.modRevision(FLOOR));
     }
 
-    static Txn.Write remember(RequestId id) {
-        return new Txn.Write(key(id), value(id));
+    static KvTransaction.Write remember(RequestId id) {
+        return new KvTransaction.Write(key(id), value(id));
     }
 
-    static Txn.Write forgetUpTo(long revision) {
-        return new Txn.Write(FLOOR, Bytes.of(Long.toString(revision)));
+    static KvTransaction.Write forgetUpTo(long revision) {
+        return new KvTransaction.Write(FLOOR, Bytes.of(Long.toString(revision)));
     }
 
     /**
      * Returns a transaction that forgets the oldest {@code batch} requests if {@code keep} remain.
      */
-    public static Optional<Txn> prune(KeySpace keys, int keep, int batch) {
+    public static Optional<KvTransaction> prune(KeySpace keys, int keep, int batch) {
         List<KeyValue> rows = keys.list(KeyRange.prefix(Bytes.of(PREFIX)));
         if (rows.size() < keep + batch) {
             return Optional.empty();
@@ -77,9 +77,9 @@ public final class RequestLog {
                         .sorted(Comparator.comparingLong(KeyValue::modRevision))
                         .limit(batch)
                         .toList();
-        List<Txn.Write> writes = new ArrayList<>();
-        oldest.forEach(row -> writes.add(new Txn.Write(row.key(), null)));
+        List<KvTransaction.Write> writes = new ArrayList<>();
+        oldest.forEach(row -> writes.add(new KvTransaction.Write(row.key(), null)));
         writes.add(forgetUpTo(oldest.getLast().modRevision()));
-        return Optional.of(new Txn(List.of(floorUnchanged(keys)), writes));
+        return Optional.of(new KvTransaction(List.of(floorUnchanged(keys)), writes));
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Event;
+import dev.covey.kv.KeyEvent;
 import java.util.Optional;
 
 /**
@@ -12,10 +12,10 @@ import java.util.Optional;
 public record RowChange(String key, Optional<Row> row, Optional<Row> previous) {
 
     /** Converts a key event to a row change. */
-    public static RowChange of(Event event) {
+    public static RowChange of(KeyEvent event) {
         return new RowChange(
                 event.key().utf8(),
-                event.kind() == Event.Kind.PUT
+                event.kind() == KeyEvent.Kind.PUT
                         ? Optional.of(Row.of(event.current()))
                         : Optional.empty(),
                 Optional.ofNullable(event.previous()).map(Row::of));

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Commit;
+import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.Problem;
@@ -68,7 +68,7 @@ public final class Watches implements AutoCloseable {
             feeds.forEach(Feed::wake);
             return;
         }
-        for (Commit commit : keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
+        for (KeySpaceCommit commit : keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
             feeds.forEach(feed -> feed.offer(commit));
         }
     }

@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.kv.Commit;
+import dev.covey.kv.KeySpaceCommit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class Recorder implements Consumer<Batch> {
     }
 
     /** The commits so far. */
-    public List<Commit> commits() {
+    public List<KeySpaceCommit> commits() {
         return batches().stream()
                 .filter(Batch.Changes.class::isInstance)
                 .map(batch -> ((Batch.Changes) batch).commit())
@@ -34,7 +34,7 @@ public final class Recorder implements Consumer<Batch> {
 
     /** The revisions of the commits so far. */
     public List<Long> revisions() {
-        return commits().stream().map(Commit::revision).toList();
+        return commits().stream().map(KeySpaceCommit::revision).toList();
     }
 
     /** Waits until what was told last is as wanted. */

@@ -6,7 +6,7 @@ import static dev.covey.runtime.store.Words.get;
 import static dev.covey.runtime.store.Words.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.Event;
+import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeySpace;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,8 +165,8 @@ public abstract class WatchConformance {
         List<Long> revisions = recorder.revisions();
         assertThat(revisions).hasSize(8 * 25).isSorted().doesNotHaveDuplicates();
         assertThat(recorder.commits().stream().flatMap(commit -> commit.events().stream()))
-                .extracting(Event::kind)
-                .containsOnly(Event.Kind.PUT);
+                .extracting(KeyEvent::kind)
+                .containsOnly(KeyEvent.Kind.PUT);
     }
 
     private void write(String key) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -21,7 +21,7 @@ class WatchesTest {
 
     /** The history holds about a thousand of these writes. */
     private void apply(String key, int times) {
-        var write = new Txn.Write(Bytes.of(key), Bytes.wrap(new byte[16 << 10]));
+        var write = new KvTransaction.Write(Bytes.of(key), Bytes.wrap(new byte[16 << 10]));
         for (int i = 0; i < times; i++) {
             keys = keys.apply(List.of(write));
             watches.advancedFrom(keys.revision() - 1);

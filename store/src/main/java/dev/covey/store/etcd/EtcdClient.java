@@ -3,7 +3,7 @@ package dev.covey.store.etcd;
 import com.google.protobuf.ByteString;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.store.proto.ClusterGrpc;
 import dev.covey.store.proto.KVGrpc;
@@ -132,8 +132,8 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Executes a transaction. */
-    public CompletableFuture<Rpc.TxnResponse> txn(Txn txn) {
-        return call(KVGrpc.getTxnMethod(), EtcdCodec.encode(txn));
+    public CompletableFuture<Rpc.TxnResponse> txn(KvTransaction transaction) {
+        return call(KVGrpc.getTxnMethod(), EtcdCodec.encode(transaction));
     }
 
     /** Drops the history before a revision on all members. */

@@ -5,7 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.store.proto.Rpc;
 import java.nio.ByteBuffer;
 
@@ -28,19 +28,19 @@ final class EtcdCodec {
         return UnsafeByteOperations.unsafeWrap(bytes.shared());
     }
 
-    static Rpc.TxnRequest encode(Txn txn) {
+    static Rpc.TxnRequest encode(KvTransaction transaction) {
         Rpc.TxnRequest.Builder request = Rpc.TxnRequest.newBuilder();
-        txn.compares().forEach(compare -> request.addCompare(encode(compare)));
-        txn.writes().forEach(write -> request.addSuccess(encode(write)));
+        transaction.compares().forEach(compare -> request.addCompare(encode(compare)));
+        transaction.writes().forEach(write -> request.addSuccess(encode(write)));
         return request.build();
     }
 
-    private static Rpc.Compare.Builder encode(Txn.Compare compare) {
+    private static Rpc.Compare.Builder encode(KvTransaction.Compare compare) {
         Rpc.Compare.Builder mod = Rpc.Compare.newBuilder().setTarget(Rpc.Compare.Target.MOD);
         return switch (compare) {
-            case Txn.ModifiedAt(Bytes key, long revision) ->
+            case KvTransaction.ModifiedAt(Bytes key, long revision) ->
                     mod.setKey(encode(key)).setModRevision(revision);
-            case Txn.NotModifiedAfter(KeyRange keys, long revision) ->
+            case KvTransaction.NotModifiedAfter(KeyRange keys, long revision) ->
                     mod.setKey(encode(keys.key()))
                             .setRangeEnd(encode(keys.end()))
                             .setResult(Rpc.Compare.Result.LESS)
@@ -48,7 +48,7 @@ final class EtcdCodec {
         };
     }
 
-    private static Rpc.RequestOp.Builder encode(Txn.Write write) {
+    private static Rpc.RequestOp.Builder encode(KvTransaction.Write write) {
         ByteString key = encode(write.key());
         Bytes value = write.value();
         if (value == null) {
@@ -77,9 +77,9 @@ final class EtcdCodec {
                 kv.getVersion());
     }
 
-    static Txn.Write decode(Rpc.Event event) {
+    static KvTransaction.Write decode(Rpc.Event event) {
         KeyValue kv = decode(event.getKv());
-        return new Txn.Write(kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
+        return new KvTransaction.Write(kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
     }
 
     private static Bytes verified(Bytes key, ByteString stored) {

@@ -2,7 +2,7 @@ package dev.covey.store.etcd;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.UnavailableException;
 import dev.covey.store.proto.Rpc;
 import io.grpc.Status;
@@ -106,7 +106,7 @@ public final class Mirror {
         if (response.getCanceled()) {
             throw new IllegalStateException("etcd has compacted the next revision");
         }
-        Map<Long, List<Txn.Write>> commits = new LinkedHashMap<>();
+        Map<Long, List<KvTransaction.Write>> commits = new LinkedHashMap<>();
         for (Rpc.Event event : response.getEventsList()) {
             commits.computeIfAbsent(event.getKv().getModRevision(), _ -> new ArrayList<>())
                     .add(EtcdCodec.decode(event));

@@ -1,7 +1,7 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.kv.Txn;
+import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.store.PreparedTransaction;
@@ -29,7 +29,7 @@ final class Entry {
         this.told = write == null;
     }
 
-    Txn txn(KeySpace keys) {
+    KvTransaction txn(KeySpace keys) {
         return write == null ? LeaderClaim.takeOver(keys, proposer, term) : write.txn();
     }
 

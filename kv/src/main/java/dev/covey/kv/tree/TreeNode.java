@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A node of the B+ tree. Only the editor that owns it may modify it, and only until the editor
  * publishes its tree.
  */
-abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
+abstract sealed class TreeNode<K extends Comparable<K>, V> permits LeafNode, BranchNode {
 
     /** Maximum number of entries in a node. */
     static final int WIDTH = 32;
@@ -21,7 +21,7 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
     final Object[] keys;
     int size;
 
-    Node(@Nullable Object owner, Object[] keys, int size) {
+    TreeNode(@Nullable Object owner, Object[] keys, int size) {
         this.owner = owner;
         this.keys = keys;
         this.size = size;
@@ -55,22 +55,22 @@ abstract sealed class Node<K extends Comparable<K>, V> permits Leaf, Branch {
     }
 
     /** This node, or a copy of it, that the owner may change. */
-    abstract Node<K, V> ownedBy(Object editor);
+    abstract TreeNode<K, V> ownedBy(Object editor);
 
     abstract @Nullable V get(K key);
 
     /** Puts into this owned node, which is not full. Returns whether the key is new. */
-    abstract boolean put(K key, V value, Editor<K, V> editor);
+    abstract boolean put(K key, V value, TreeEditor<K, V> editor);
 
     /** Removes a key that exists in the subtree of this owned node. */
-    abstract void remove(K key, Editor<K, V> editor);
+    abstract void remove(K key, TreeEditor<K, V> editor);
 
     /** Moves the entries starting at an index into a new right sibling. */
-    abstract Node<K, V> split(int at, Editor<K, V> editor);
+    abstract TreeNode<K, V> split(int at, TreeEditor<K, V> editor);
 
     /** Takes over all entries of the right neighbour, whose smallest possible key is given. */
-    abstract void absorb(Node<K, V> right, K separator);
+    abstract void absorb(TreeNode<K, V> right, K separator);
 
     /** Visits entries in order; returns false as soon as the visitor does. */
-    abstract boolean walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor);
+    abstract boolean walk(@Nullable K from, @Nullable K end, EntryVisitor<K, V> visitor);
 }

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A leaf of the B+ tree, which holds keys and their values. */
-final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
+final class LeafNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     private final Object[] values;
 
-    Leaf(@Nullable Object owner) {
+    LeafNode(@Nullable Object owner) {
         this(owner, new Object[WIDTH], new Object[WIDTH], 0);
     }
 
-    private Leaf(@Nullable Object owner, Object[] keys, Object[] values, int size) {
+    private LeafNode(@Nullable Object owner, Object[] keys, Object[] values, int size) {
         super(owner, keys, size);
         this.values = values;
     }
@@ -23,8 +23,8 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    Leaf<K, V> ownedBy(Object editor) {
-        return editor.equals(owner) ? this : new Leaf<>(editor, keys.clone(), values.clone(), size);
+    LeafNode<K, V> ownedBy(Object editor) {
+        return editor.equals(owner) ? this : new LeafNode<>(editor, keys.clone(), values.clone(), size);
     }
 
     @Override
@@ -34,7 +34,7 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    boolean put(K key, V value, Editor<K, V> editor) {
+    boolean put(K key, V value, TreeEditor<K, V> editor) {
         int at = lowerBound(key, 0);
         if (at < size && key(at).compareTo(key) == 0) {
             values[at] = value;
@@ -49,7 +49,7 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    void remove(K key, Editor<K, V> editor) {
+    void remove(K key, TreeEditor<K, V> editor) {
         int at = lowerBound(key, 0);
         System.arraycopy(keys, at + 1, keys, at, size - at - 1);
         System.arraycopy(values, at + 1, values, at, size - at - 1);
@@ -58,8 +58,8 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    Leaf<K, V> split(int at, Editor<K, V> editor) {
-        Leaf<K, V> right = new Leaf<>(editor.token());
+    LeafNode<K, V> split(int at, TreeEditor<K, V> editor) {
+        LeafNode<K, V> right = new LeafNode<>(editor.token());
         right.size = size - at;
         System.arraycopy(keys, at, right.keys, 0, right.size);
         System.arraycopy(values, at, right.values, 0, right.size);
@@ -75,15 +75,15 @@ final class Leaf<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    void absorb(Node<K, V> right, K separator) {
-        Leaf<K, V> other = (Leaf<K, V>) right;
+    void absorb(TreeNode<K, V> right, K separator) {
+        LeafNode<K, V> other = (LeafNode<K, V>) right;
         System.arraycopy(other.keys, 0, keys, size, other.size);
         System.arraycopy(other.values, 0, values, size, other.size);
         size += other.size;
     }
 
     @Override
-    boolean walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor) {
+    boolean walk(@Nullable K from, @Nullable K end, EntryVisitor<K, V> visitor) {
         for (int i = from == null ? 0 : lowerBound(from, 0); i < size; i++) {
             if (end != null && key(i).compareTo(end) >= 0) {
                 return false;

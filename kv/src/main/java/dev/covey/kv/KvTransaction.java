@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The subset of etcd's transactions that Covey uses: if all compares hold, all writes happen at one
  * revision. No key may be written twice.
  */
-public record Txn(List<Compare> compares, List<Write> writes) {
+public record KvTransaction(List<Compare> compares, List<Write> writes) {
 
     /** Copies the lists. */
-    public Txn {
+    public KvTransaction {
         compares = List.copyOf(compares);
         writes = List.copyOf(writes);
     }

@@ -3,16 +3,16 @@ package dev.covey.kv;
 import java.util.List;
 
 /** All changes to a {@link KeySpace} at one revision, in transaction order. */
-public record Commit(long revision, List<Event> events) {
+public record KeySpaceCommit(long revision, List<KeyEvent> events) {
 
     /** Copies the list. */
-    public Commit {
+    public KeySpaceCommit {
         events = List.copyOf(events);
     }
 
     long heapBytes() {
         long bytes = 0;
-        for (Event event : events) {
+        for (KeyEvent event : events) {
             KeyValue previous = event.previous();
             bytes +=
                     Math.max(

@@ -7,32 +7,32 @@ import org.jspecify.annotations.Nullable;
  * An inner node of the B+ tree. Key i is a lower bound for the keys under child i and greater than
  * all keys under child i-1; key 0 is unused.
  */
-final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
+final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
-    private final Node<K, V>[] children;
+    private final TreeNode<K, V>[] children;
 
     @SuppressWarnings("unchecked") // Java cannot make an array of a parameterized type
-    private static <K extends Comparable<K>, V> Node<K, V>[] newChildren() {
-        return (Node<K, V>[]) new Node<?, ?>[WIDTH];
+    private static <K extends Comparable<K>, V> TreeNode<K, V>[] newChildren() {
+        return (TreeNode<K, V>[]) new TreeNode<?, ?>[WIDTH];
     }
 
-    private Branch(@Nullable Object owner, Object[] keys, Node<K, V>[] children, int size) {
+    private BranchNode(@Nullable Object owner, Object[] keys, TreeNode<K, V>[] children, int size) {
         super(owner, keys, size);
         this.children = children;
     }
 
     /** A root above a single node. */
-    static <K extends Comparable<K>, V> Branch<K, V> above(Node<K, V> child, Object owner) {
-        Branch<K, V> root = new Branch<K, V>(owner, new Object[WIDTH], newChildren(), 1);
+    static <K extends Comparable<K>, V> BranchNode<K, V> above(TreeNode<K, V> child, Object owner) {
+        BranchNode<K, V> root = new BranchNode<K, V>(owner, new Object[WIDTH], newChildren(), 1);
         root.children[0] = child;
         return root;
     }
 
     @Override
-    Branch<K, V> ownedBy(Object editor) {
+    BranchNode<K, V> ownedBy(Object editor) {
         return editor.equals(owner)
                 ? this
-                : new Branch<>(editor, keys.clone(), children.clone(), size);
+                : new BranchNode<>(editor, keys.clone(), children.clone(), size);
     }
 
     private int childFor(K key) {
@@ -40,7 +40,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         return at < size && key(at).compareTo(key) == 0 ? at : at - 1;
     }
 
-    Node<K, V> onlyChild() {
+    TreeNode<K, V> onlyChild() {
         return children[0];
     }
 
@@ -50,24 +50,24 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    boolean put(K key, V value, Editor<K, V> editor) {
+    boolean put(K key, V value, TreeEditor<K, V> editor) {
         int at = childFor(key);
         if (children[at].isFull()) {
             splitChild(at, key, editor);
             at = childFor(key);
         }
-        Node<K, V> child = children[at].ownedBy(editor.token());
+        TreeNode<K, V> child = children[at].ownedBy(editor.token());
         children[at] = child;
         return child.put(key, value, editor);
     }
 
     /** Splits a full child so that inserting ascending keys leaves nodes full, not half empty. */
-    private void splitChild(int at, K key, Editor<K, V> editor) {
-        Node<K, V> child = children[at].ownedBy(editor.token());
+    private void splitChild(int at, K key, TreeEditor<K, V> editor) {
+        TreeNode<K, V> child = children[at].ownedBy(editor.token());
         boolean rising = child.key(child.size - 1).compareTo(key) < 0;
         int place = rising ? child.size - 1 : child.size / 2;
         K separator = child.key(place);
-        Node<K, V> right = child.split(place, editor);
+        TreeNode<K, V> right = child.split(place, editor);
         children[at] = child;
         System.arraycopy(keys, at + 1, keys, at + 2, size - at - 1);
         System.arraycopy(children, at + 1, children, at + 2, size - at - 1);
@@ -77,9 +77,9 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    void remove(K key, Editor<K, V> editor) {
+    void remove(K key, TreeEditor<K, V> editor) {
         int at = childFor(key);
-        Node<K, V> child = children[at].ownedBy(editor.token());
+        TreeNode<K, V> child = children[at].ownedBy(editor.token());
         children[at] = child;
         child.remove(key, editor);
         if (child.size == 0) {
@@ -89,7 +89,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         }
     }
 
-    private void mergeAround(int at, Editor<K, V> editor) {
+    private void mergeAround(int at, TreeEditor<K, V> editor) {
         if (at + 1 < size && children[at].size + children[at + 1].size <= MERGED) {
             merge(at, editor);
         } else if (at > 0 && children[at - 1].size + children[at].size <= MERGED) {
@@ -97,8 +97,8 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
         }
     }
 
-    private void merge(int left, Editor<K, V> editor) {
-        Node<K, V> node = children[left].ownedBy(editor.token());
+    private void merge(int left, TreeEditor<K, V> editor) {
+        TreeNode<K, V> node = children[left].ownedBy(editor.token());
         node.absorb(children[left + 1], key(left + 1));
         children[left] = node;
         dropChild(left + 1);
@@ -112,9 +112,9 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    Branch<K, V> split(int at, Editor<K, V> editor) {
-        Branch<K, V> right =
-                new Branch<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
+    BranchNode<K, V> split(int at, TreeEditor<K, V> editor) {
+        BranchNode<K, V> right =
+                new BranchNode<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
         System.arraycopy(keys, at, right.keys, 0, right.size);
         System.arraycopy(children, at, right.children, 0, right.size);
         clearFrom(at, size);
@@ -129,8 +129,8 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    void absorb(Node<K, V> right, K separator) {
-        Branch<K, V> other = (Branch<K, V>) right;
+    void absorb(TreeNode<K, V> right, K separator) {
+        BranchNode<K, V> other = (BranchNode<K, V>) right;
         System.arraycopy(other.keys, 0, keys, size, other.size);
         System.arraycopy(other.children, 0, children, size, other.size);
         keys[size] = separator;
@@ -138,7 +138,7 @@ final class Branch<K extends Comparable<K>, V> extends Node<K, V> {
     }
 
     @Override
-    boolean walk(@Nullable K from, @Nullable K end, Visitor<K, V> visitor) {
+    boolean walk(@Nullable K from, @Nullable K end, EntryVisitor<K, V> visitor) {
         int first = from == null ? 0 : childFor(from);
         for (int i = first; i < size; i++) {
             if (end != null && i > 0 && key(i).compareTo(end) >= 0) {

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The tree against the one of the platform. */
-class TreeTest {
+class PersistentTreeTest {
 
     private final long seed = Long.getLong("covey.seed", new Random().nextLong());
     private final Random random = new Random(seed);
 
     /** A tree, and what it must hold. */
-    private record Kept(Tree<Integer, Long> tree, TreeMap<Integer, Long> expected) {}
+    private record Kept(PersistentTree<Integer, Long> tree, TreeMap<Integer, Long> expected) {}
 
     @Test
     void everyTreeKeepsWhatItHeldWhileOthersAreMadeOutOfIt() {
-        Tree<Integer, Long> tree = Tree.empty();
+        PersistentTree<Integer, Long> tree = PersistentTree.empty();
         TreeMap<Integer, Long> expected = new TreeMap<>();
         List<Kept> kept = new ArrayList<>();
         long stamp = 0;
         for (int round = 0; round < 200; round++) {
-            Editor<Integer, Long> editor = tree.edit();
+            TreeEditor<Integer, Long> editor = tree.edit();
             int keys = 1 + random.nextInt(3_000);
             boolean shrinking = random.nextInt(4) == 0;
             for (int i = random.nextInt(200); i > 0; i--) {
@@ -60,7 +60,7 @@ class TreeTest {
     }
 
     private static Map<Integer, Long> content(
-            Tree<Integer, Long> tree, @Nullable Integer from, @Nullable Integer end) {
+            PersistentTree<Integer, Long> tree, @Nullable Integer from, @Nullable Integer end) {
         Map<Integer, Long> content = new LinkedHashMap<>();
         tree.walk(
                 from,
@@ -75,7 +75,7 @@ class TreeTest {
 
     @Test
     void aQueueOfRisingKeysStaysSmallAndKnowsItsFirst() {
-        Editor<Integer, String> editor = Tree.<Integer, String>empty().edit();
+        TreeEditor<Integer, String> editor = PersistentTree.<Integer, String>empty().edit();
         for (int i = 0; i < 100_000; i++) {
             editor.put(i, "");
             if (i >= 100) {

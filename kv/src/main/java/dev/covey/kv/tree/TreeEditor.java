@@ -3,19 +3,19 @@ package dev.covey.kv.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a batch of changes to a {@link Tree} to produce a new one. Not thread-safe. Its reads
+ * Applies a batch of changes to a {@link PersistentTree} to produce a new one. Not thread-safe. Its reads
  * include its own changes, which others see only through {@link #tree()}.
  */
-public final class Editor<K extends Comparable<K>, V> {
+public final class TreeEditor<K extends Comparable<K>, V> {
 
-    private Tree<K, V> base;
-    private Node<K, V> root;
+    private PersistentTree<K, V> base;
+    private TreeNode<K, V> root;
     private long size;
 
     /** Marks the nodes that this editor created and may still modify. */
     private Object token = new Object();
 
-    Editor(Tree<K, V> base) {
+    TreeEditor(PersistentTree<K, V> base) {
         this.base = base;
         this.root = base.root;
         this.size = base.size();
@@ -34,7 +34,7 @@ public final class Editor<K extends Comparable<K>, V> {
     public void put(K key, V value) {
         root = root.ownedBy(token);
         if (root.isFull()) {
-            root = Branch.above(root, token);
+            root = BranchNode.above(root, token);
         }
         if (root.put(key, value, this)) {
             size++;
@@ -49,8 +49,8 @@ public final class Editor<K extends Comparable<K>, V> {
         root = root.ownedBy(token);
         root.remove(key, this);
         size--;
-        while (root instanceof Branch<K, V> branch && branch.size <= 1) {
-            root = branch.size == 1 ? branch.onlyChild() : new Leaf<>(token);
+        while (root instanceof BranchNode<K, V> branch && branch.size <= 1) {
+            root = branch.size == 1 ? branch.onlyChild() : new LeafNode<>(token);
         }
     }
 
@@ -60,9 +60,9 @@ public final class Editor<K extends Comparable<K>, V> {
     }
 
     /** Returns an immutable snapshot with all changes so far. */
-    public Tree<K, V> tree() {
+    public PersistentTree<K, V> tree() {
         if (root != base.root) {
-            base = new Tree<>(root, size);
+            base = new PersistentTree<>(root, size);
             token = new Object();
         }
         return base;

@@ -1,8 +1,8 @@
 package dev.covey.kv.tree;
 
-/** A callback that receives the entries of a {@link Tree} in key order. */
+/** A callback that receives the entries of a {@link PersistentTree} in key order. */
 @FunctionalInterface
-public interface Visitor<K, V> {
+public interface EntryVisitor<K, V> {
 
     /** Visits one entry and returns whether to continue. */
     boolean visit(K key, V value);
