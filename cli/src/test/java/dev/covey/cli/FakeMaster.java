@@ -4,12 +4,12 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Randomness;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,12 +66,12 @@ final class FakeMaster implements AutoCloseable {
             server =
                     HttpsServer.create(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            Randomness chance = Randomness.of(new SecureRandom());
+            RandomSource chance = RandomSource.of(new SecureRandom());
             String id = "11111111-2222-3333-4444-555555555555";
-            Authority authority = Authority.make(id, Instant.now(), chance);
-            P256Key key = P256Key.make();
+            CertificateAuthority authority = CertificateAuthority.create(id, Instant.now(), chance);
+            P256Key key = P256Key.generate();
             var order =
-                    new CertificateOrder(
+                    new CertificateTemplate(
                             PeerName.server(id, id),
                             key.publicKey(),
                             Set.of(),
@@ -83,7 +83,7 @@ final class FakeMaster implements AutoCloseable {
             server.start();
             Path run = Files.createDirectories(dataDirectory.resolve("run"));
             Path ca = run.resolve("ca.crt");
-            Files.writeString(ca, Pem.text(List.of(authority.certificate())));
+            Files.writeString(ca, PemCodec.text(List.of(authority.certificate())));
             var local = Json.object().put("server", url()).put("token", "t");
             Files.write(run.resolve("local.json"), Json.bytes(local.put("caFile", ca.toString())));
         } catch (IOException | GeneralSecurityException e) {

@@ -14,7 +14,7 @@ public final class RandomText {
      *
      * @param alphabet 2-256 distinct characters
      */
-    public static String of(Randomness random, String alphabet, int length) {
+    public static String of(RandomSource random, String alphabet, int length) {
         // Reject bytes at or above this value to avoid modulo bias.
         int fair = 256 - 256 % alphabet.length();
         StringBuilder text = new StringBuilder(length);

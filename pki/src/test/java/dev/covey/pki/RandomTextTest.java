@@ -11,7 +11,7 @@ class RandomTextTest {
     void everyCharacterIsEquallyLikely() {
         // Each byte value once: those beyond the last full round of the alphabet are passed over.
         AtomicInteger next = new AtomicInteger();
-        Randomness all =
+        RandomSource all =
                 length -> {
                     byte[] bytes = new byte[length];
                     for (int i = 0; i < length; i++) {

@@ -1,11 +1,11 @@
 package dev.covey.pki;
 
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import java.security.SecureRandom;
@@ -14,29 +14,29 @@ import java.time.Instant;
 import java.util.Set;
 
 /** A cluster's authority and what tests want from it. */
-public record TestTrust(Authority authority) {
+public record TestTrust(CertificateAuthority authority) {
 
     /** The moment at which tests play unless they say otherwise. */
     public static final Instant NOW = Instant.parse("2031-05-06T07:08:09Z");
 
     /** Real randomness: nothing here depends on its values. */
-    public static final Randomness RANDOM = Randomness.of(new SecureRandom());
+    public static final RandomSource RANDOM = RandomSource.of(new SecureRandom());
 
     /** A cluster with an authority made at {@link #NOW}. */
     public static TestTrust cluster(String id) {
-        return new TestTrust(Authority.make(id, NOW, RANDOM));
+        return new TestTrust(CertificateAuthority.create(id, NOW, RANDOM));
     }
 
     /** The authority as a bundle. */
-    public Authorities authorities() {
-        return Authorities.of(authority.certificate());
+    public TrustBundle authorities() {
+        return TrustBundle.of(authority.certificate());
     }
 
     /** A node whose certificate was issued at a time. */
     public NodeIdentity node(String id, P256Key key, Instant issued) {
-        var request = SigningRequest.read(SigningRequest.make(key));
+        var request = SigningRequest.read(SigningRequest.create(key));
         var order =
-                CertificateOrder.node(
+                CertificateTemplate.node(
                         authority.clusterId(),
                         id,
                         request.key(),
@@ -47,19 +47,19 @@ public record TestTrust(Authority authority) {
 
     /** A node with a fresh key and certificate. */
     public NodeIdentity node(String id) {
-        return node(id, P256Key.make(), NOW);
+        return node(id, P256Key.generate(), NOW);
     }
 
     /** Credentials of another kind. */
-    public Credentials holder(PeerName.Kind kind, String id, Instant issued) {
-        P256Key key = P256Key.make();
+    public TlsCredentials holder(PeerName.Kind kind, String id, Instant issued) {
+        P256Key key = P256Key.generate();
         var order =
-                new CertificateOrder(
+                new CertificateTemplate(
                         new PeerName(authority.clusterId(), kind, id),
                         key.publicKey(),
                         Set.of(),
                         Set.of("127.0.0.1", "::1"),
                         Duration.ofDays(90));
-        return new Credentials(key.privateKey(), authority.issue(order, issued, RANDOM));
+        return new TlsCredentials(key.privateKey(), authority.issue(order, issued, RANDOM));
     }
 }

@@ -2,18 +2,18 @@ package dev.covey.store;
 
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.quorum.Member;
@@ -49,7 +49,7 @@ final class TestCluster implements AutoCloseable {
     private final Path root;
     private final Ids ids = Ids.secure();
     private final String id = ids.id();
-    private final Authority authority = MasterKeys.make(id, Instant.now(), ids::secret).authority();
+    private final CertificateAuthority authority = MasterKeys.generate(id, Instant.now(), ids::secret).authority();
     private final List<TestMember> members = new CopyOnWriteArrayList<>();
 
     TestCluster(Path root, Duration electionTimeout) {
@@ -59,15 +59,15 @@ final class TestCluster implements AutoCloseable {
     }
 
     SSLContext tls(String node) {
-        P256Key key = P256Key.make();
-        var order = CertificateOrder.node(id, node, key.publicKey(), Set.of(), Set.of());
+        P256Key key = P256Key.generate();
+        var order = CertificateTemplate.node(id, node, key.publicKey(), Set.of(), Set.of());
         var credentials =
-                new Credentials(
+                new TlsCredentials(
                         key.privateKey(), authority.issue(order, Instant.now(), ids::secret));
-        return Tls.context(
-                new LiveKeys(new LiveCredentials(credentials)),
-                new MemberTrust(
-                        () -> Authorities.of(authority.certificate()),
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(credentials)),
+                new MemberTrustManager(
+                        () -> TrustBundle.of(authority.certificate()),
                         _ -> MemberPolicy.allowed(),
                         ExpectedPeer.any(),
                         TrustEvents.none(),

@@ -47,7 +47,7 @@ public final class RecordLog implements Records {
      * up to the damage, and one copy of the original is kept with the suffix {@code .damaged}.
      */
     public static RecordLog open(Path file, Consumer<Entry> replay) throws IOException {
-        SecretFile.ownDirectory(parent(file));
+        SecretFile.ensurePrivateDirectory(parent(file));
         Files.deleteIfExists(next(file));
         FileChannel channel =
                 FileChannel.open(

@@ -3,7 +3,7 @@ package dev.covey.agent.driver;
 import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.InboundItem;
 import java.util.List;
 
@@ -67,7 +67,7 @@ public record Inbound(
                         Boolean.toString(blockTorrents),
                         privateKey,
                         String.join(",", shortIds));
-        return Digest.hex(all).substring(0, SHAPE);
+        return Sha256Digests.hex(all).substring(0, SHAPE);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.covey.agent.egress;
 import dev.covey.agent.network.Programs;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.agent.process.Daemon;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
@@ -132,7 +132,7 @@ public final class EgressFilter {
     }
 
     private void install() {
-        Map<Integer, List<Cidr>> allowed = new TreeMap<>();
+        Map<Integer, List<CidrBlock>> allowed = new TreeMap<>();
         policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
         allowed.remove(TrafficClasses.INTERNET);
         try {

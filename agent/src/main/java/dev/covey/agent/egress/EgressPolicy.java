@@ -1,7 +1,7 @@
 package dev.covey.agent.egress;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.NodeAddress;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.List;
  * @param allowed private networks that the operator has opened
  * @param nodes the cluster's own addresses, which are open only on their public ports
  */
-public record EgressPolicy(List<Cidr> allowed, List<NodeAddress> nodes) {
+public record EgressPolicy(List<CidrBlock> allowed, List<NodeAddress> nodes) {
     /** Copies the lists and checks the ports. */
     public EgressPolicy {
         allowed = List.copyOf(allowed);
@@ -23,7 +23,7 @@ public record EgressPolicy(List<Cidr> allowed, List<NodeAddress> nodes) {
     /** Reads the policy that a master sent; refuses a malformed one with a problem. */
     public static EgressPolicy of(EgressItem item) {
         return new EgressPolicy(
-                item.getAllowedNetworksList().stream().map(Cidr::parse).toList(),
+                item.getAllowedNetworksList().stream().map(CidrBlock::parse).toList(),
                 item.getNodesList());
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.agent.egress;
 
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param nodes public TCP ports by address of the cluster's nodes
  */
 record EgressRuleset(
-        int uid, Map<Integer, List<Cidr>> allowed, Map<InetAddress, Set<Integer>> nodes) {
+        int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAddress, Set<Integer>> nodes) {
 
     // The output hook runs before destination NAT, so it sees the address that the user asked for.
     // Dropping a UDP packet fails the core's sendto(), which ends the user's whole UDP session;
@@ -106,8 +106,8 @@ record EgressRuleset(
     }
 
     /** A range does not open the nodes in it; a single address does. */
-    private static String allowRules(List<Cidr> networks) {
-        List<Cidr> single = networks.stream().filter(Cidr::isSingleAddress).toList();
+    private static String allowRules(List<CidrBlock> networks) {
+        List<CidrBlock> single = networks.stream().filter(CidrBlock::isSingleAddress).toList();
         return match(SpecialNetworks.METADATA, "goto refuse")
                 + match(single, "goto pass")
                 + "jump nodes\n"
@@ -129,7 +129,7 @@ record EgressRuleset(
                 + "oif lo goto refuse\n";
     }
 
-    private static String match(List<Cidr> networks, String verdict) {
+    private static String match(List<CidrBlock> networks, String verdict) {
         Map<String, Set<String>> elements = new TreeMap<>();
         networks.forEach(
                 each ->
@@ -165,7 +165,7 @@ record EgressRuleset(
         return address instanceof Inet4Address ? "ip" : "ip6";
     }
 
-    private static Cidr single(InetAddress address) {
-        return new Cidr(address, address.getAddress().length * Byte.SIZE);
+    private static CidrBlock single(InetAddress address) {
+        return new CidrBlock(address, address.getAddress().length * Byte.SIZE);
     }
 }

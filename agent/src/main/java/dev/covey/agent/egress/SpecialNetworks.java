@@ -1,6 +1,6 @@
 package dev.covey.agent.egress;
 
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,7 +9,7 @@ public final class SpecialNetworks {
     /**
      * Link-local ranges and the cloud metadata endpoints outside them. No allow list opens them.
      */
-    public static final List<Cidr> METADATA =
+    public static final List<CidrBlock> METADATA =
             parse(
                     "169.254.0.0/16",
                     "fe80::/10",
@@ -21,7 +21,7 @@ public final class SpecialNetworks {
                     );
 
     /** IANA's IPv4 and IPv6 special-purpose address registries (RFC 6890), and multicast. */
-    public static final List<Cidr> ALL =
+    public static final List<CidrBlock> ALL =
             parse(
                     "0.0.0.0/8",
                     "10.0.0.0/8",
@@ -53,7 +53,7 @@ public final class SpecialNetworks {
 
     private SpecialNetworks() {}
 
-    private static List<Cidr> parse(String... ranges) {
-        return Stream.of(ranges).map(Cidr::parse).toList();
+    private static List<CidrBlock> parse(String... ranges) {
+        return Stream.of(ranges).map(CidrBlock::parse).toList();
     }
 }

@@ -57,7 +57,7 @@ public final class LogArchive implements Loop.Step {
 
     /** Stores an instance's log, replacing an earlier one. */
     public synchronized void save(String instance, LogTail tail) throws IOException {
-        SecretFile.ownDirectory(directory);
+        SecretFile.ensurePrivateDirectory(directory);
         Path file = file(instance);
         SecretFile.write(file, tail.toBytes());
         Files.setLastModifiedTime(file, FileTime.from(clock.instant()));

@@ -36,7 +36,7 @@ final class ProbeClient {
     SocketDirectory ensure(List<ProbeTarget> targets) throws IOException {
         if (process == null || !process.isAlive() || !targets.equals(configured)) {
             stop();
-            SecretFile.ownDirectory(directory);
+            SecretFile.ensurePrivateDirectory(directory);
             Path config = directory.resolve("config.json");
             SecretFile.write(config, ProbeClientConfig.json(targets));
             process = daemon.start(binary, List.of("run", "-config", config.toString()), Map.of());

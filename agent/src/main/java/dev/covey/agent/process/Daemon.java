@@ -84,7 +84,7 @@ public final class Daemon {
      */
     public Process start(Path program, List<String> arguments, Map<String, String> environment)
             throws IOException {
-        SecretFile.ownDirectory(runDirectory());
+        SecretFile.ensurePrivateDirectory(runDirectory());
         Files.deleteIfExists(log());
         Path executable = program.toRealPath();
         List<String> command = new ArrayList<>();

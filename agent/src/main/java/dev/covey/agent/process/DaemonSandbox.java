@@ -1,6 +1,6 @@
 package dev.covey.agent.process;
 
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ final class DaemonSandbox {
 
     /** Like systemd's dynamic users, the user needs no entry in {@code /etc/passwd}. */
     private int uid() throws IOException {
-        int hash = Integer.parseInt(Digest.hex(directory.toString()).substring(0, 7), 16);
+        int hash = Integer.parseInt(Sha256Digests.hex(directory.toString()).substring(0, 7), 16);
         Path map = Path.of("/proc/self/uid_map");
         boolean allIds = !Files.exists(map) || Files.readString(map).contains("4294967295");
         return allIds ? HIGH_UIDS + hash % HIGH_UID_COUNT : LOW_UIDS + hash % LOW_UID_COUNT;

@@ -37,7 +37,7 @@ final class DaemonTest {
     @Test
     void aDaemonReadsItsDirectoryAndWritesOnlyToItsRunDirectory() throws Exception {
         Files.writeString(parent.resolve("secret"), "");
-        SecretFile.ownDirectory(parent.resolve("a b"));
+        SecretFile.ensurePrivateDirectory(parent.resolve("a b"));
         SecretFile.write(parent.resolve("a b/config"), "readable");
         assertThat(output("a b", "cat ../config && touch own && ls ../.."))
                 .isEqualTo("readablea b\n");

@@ -3,13 +3,13 @@ package dev.covey.dist.birth;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.Ids;
 import java.time.InstantSource;
@@ -41,14 +41,14 @@ public final class Founding {
         try {
             directory.prepare();
             NodeFile node = node(clusterName, plan, roles);
-            MasterKeys keys = MasterKeys.make(node.clusterId(), clock.instant(), ids::secret);
+            MasterKeys keys = MasterKeys.generate(node.clusterId(), clock.instant(), ids::secret);
             IdentityDirectory identities = new IdentityDirectory(directory.pki());
             P256Key key = identities.key();
             var order =
-                    CertificateOrder.node(
+                    CertificateTemplate.node(
                             node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
             var chain = keys.authority().issue(order, clock.instant(), ids::secret);
-            var known = Authorities.of(keys.authority().certificate());
+            var known = TrustBundle.of(keys.authority().certificate());
             identities.store(new NodeIdentity(key, chain, known));
             new MasterKeyFiles(directory.pki()).store(keys, key);
             SecretFile.write(directory.adminPassword(), adminPassword + "\n");

@@ -5,8 +5,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
-import dev.covey.pki.tls.PinnedTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -115,11 +115,11 @@ final class JoinClient {
 
     private HttpResponse<byte[]> exchange(HttpRequest.Builder request, Duration longest)
             throws IOException {
-        var trust = new PinnedTrust(string.authorityDigest(), clock);
+        var trust = new PinnedTrustManager(string.authorityDigest(), clock);
         try (HttpClient client =
                 HttpClient.newBuilder()
-                        .sslContext(Tls.context(null, trust))
-                        .sslParameters(Tls.clusterClient())
+                        .sslContext(TlsContexts.context(null, trust))
+                        .sslParameters(TlsContexts.clusterClient())
                         .connectTimeout(longest)
                         .build()) {
             var answer =
@@ -151,6 +151,6 @@ final class JoinClient {
                     case Exception _ when e.getMessage() != null -> e.getMessage();
                     default -> "no connection";
                 };
-        return Tls.problem(e).map(Problem::message).orElse(plain);
+        return TlsContexts.problem(e).map(Problem::message).orElse(plain);
     }
 }

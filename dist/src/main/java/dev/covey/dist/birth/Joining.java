@@ -17,10 +17,10 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.DialProof;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -95,7 +95,7 @@ public final class Joining {
         P256Key key =
                 directory.unfinished()
                         ? new IdentityDirectory(directory.pki()).key()
-                        : P256Key.make();
+                        : P256Key.generate();
         return check(string, directory, plan, known, key);
     }
 
@@ -154,7 +154,7 @@ public final class Joining {
         try (Tasks tasks = new Tasks("join")) {
             Dialling dialling = new Dialling(client, plan, member, tasks);
             List<Seen> masters = check.path("masters").valueStream().map(Seen::of).toList();
-            dialling.look(masters, body, DialProof.make(Ids.secure()::secret));
+            dialling.look(masters, body, DialProof.generate(Ids.secure()::secret));
             dialling.notes().forEach(notes);
             return dialling.faults();
         }
@@ -220,7 +220,7 @@ public final class Joining {
         Compare it with what 'covey join-info --pending' shows on a master, then let it in there \
         with 'covey node approve %s'.\
         """
-                .formatted(Fingerprint.brief(key.pin()), plan.name());
+                .formatted(X509Fingerprint.brief(key.pin()), plan.name());
     }
 
     private ObjectNode request(JoinString string, NodePlan plan, P256Key key) {
@@ -229,7 +229,7 @@ public final class Joining {
         body.put("secret", string.secret().text());
         body.put("name", plan.name());
         body.set("roles", Json.tree(new Roles(string.roles())).get("roles"));
-        body.put("signingRequest", base64(SigningRequest.make(key)));
+        body.put("signingRequest", base64(SigningRequest.create(key)));
         body.set("links", Json.tree(new Links(plan.links())).get("links"));
         body.put("publicAddress", plan.publicAddress());
         body.set("ports", Json.tree(plan.ports()));
@@ -245,13 +245,13 @@ public final class Joining {
 
     private static void store(
             JoinReply reply, DataDirectory directory, IdentityDirectory identities, P256Key key) {
-        var chain = reply.chain().stream().map(c -> Pem.certificate(bytes(c))).toList();
-        Authorities authorities =
-                new Authorities(
-                        reply.authorities().stream().map(c -> Pem.certificate(bytes(c))).toList());
-        identities.store(new NodeIdentity(key, chain, authorities));
+        var chain = reply.chain().stream().map(c -> PemCodec.certificate(bytes(c))).toList();
+        TrustBundle bundle =
+                new TrustBundle(
+                        reply.authorities().stream().map(c -> PemCodec.certificate(bytes(c))).toList());
+        identities.store(new NodeIdentity(key, chain, bundle));
         reply.sealedKeys()
-                .map(box -> MasterKeys.unwrap(bytes(box), key, authorities))
+                .map(box -> MasterKeys.unwrap(bytes(box), key, bundle))
                 .ifPresent(keys -> new MasterKeyFiles(directory.pki()).store(keys, key));
         SecretFile.write(directory.masters(), bytes(reply.masters()));
     }

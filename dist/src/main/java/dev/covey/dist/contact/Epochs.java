@@ -4,8 +4,8 @@ import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -82,11 +82,11 @@ public final class Epochs {
 
     /** Queries all masters in parallel and returns the results in order. */
     public List<Heard> ask(List<Whom> masters) {
-        var trust = DatedTrust.ofServers(identity::authorities, clock);
+        var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
         try (HttpClient client =
                 HttpClient.newBuilder()
-                        .sslContext(Tls.context(null, trust))
-                        .sslParameters(Tls.clusterClient())
+                        .sslContext(TlsContexts.context(null, trust))
+                        .sslParameters(TlsContexts.clusterClient())
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(CONNECT)
                         .build()) {
@@ -128,7 +128,7 @@ public final class Epochs {
         return switch (cause) {
             case HttpTimeoutException _ -> "no answer";
             case IOException io -> KnownMasters.reason(io);
-            default -> Tls.problem(failure).map(Problem::message).orElse("no answer");
+            default -> TlsContexts.problem(failure).map(Problem::message).orElse("no answer");
         };
     }
 

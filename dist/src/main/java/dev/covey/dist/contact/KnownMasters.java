@@ -8,10 +8,10 @@ import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
@@ -143,11 +143,11 @@ public final class KnownMasters {
     /** Creates a client that presents this node's certificate. */
     HttpClient client() {
         NodeIdentity identity = identity();
-        var trust = DatedTrust.ofServers(identity::authorities, clock);
-        var keys = new LiveKeys(new LiveCredentials(identity.credentials()));
+        var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
+        var keys = new ReloadingKeyManager(new ReloadableCredentials(identity.credentials()));
         return HttpClient.newBuilder()
-                .sslContext(Tls.context(keys, trust))
-                .sslParameters(Tls.clusterClient())
+                .sslContext(TlsContexts.context(keys, trust))
+                .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT)
                 .build();
@@ -164,7 +164,7 @@ public final class KnownMasters {
 
     /** Describes a connection failure for users. */
     public static String reason(IOException e) {
-        return Tls.problem(e)
+        return TlsContexts.problem(e)
                 .map(Problem::message)
                 .orElseGet(() -> e.getMessage() == null ? "no connection" : e.getMessage());
     }

@@ -8,10 +8,10 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.MasterTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -55,14 +55,14 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(millis(timeout));
             SSLContext context =
-                    Tls.context(
-                            new LiveKeys(new LiveCredentials(identity.credentials())),
-                            new MasterTrust(identity::authorities, master::equals));
+                    TlsContexts.context(
+                            new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                            new MasterTrustManager(identity::authorities, master::equals));
             SSLSocket tls =
                     (SSLSocket)
                             context.getSocketFactory()
                                     .createSocket(tcp, address.host(), address.port(), true);
-            tls.setSSLParameters(Tls.clusterClient());
+            tls.setSSLParameters(TlsContexts.clusterClient());
             tls.startHandshake();
             return request(tls, "");
         } catch (IOException | ProblemException e) {

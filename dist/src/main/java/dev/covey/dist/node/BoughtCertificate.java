@@ -3,7 +3,7 @@ package dev.covey.dist.node;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.CertificateFiles;
-import dev.covey.pki.tls.LiveCredentials;
+import dev.covey.pki.tls.ReloadableCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,21 +25,21 @@ final class BoughtCertificate {
 
     private final Path certificate;
     private final Path key;
-    private final LiveCredentials own;
-    private final LiveCredentials shown;
+    private final ReloadableCredentials own;
+    private final ReloadableCredentials shown;
     private String stamp = "";
     private boolean loaded;
 
-    private BoughtCertificate(Path certificate, Path key, LiveCredentials own) {
+    private BoughtCertificate(Path certificate, Path key, ReloadableCredentials own) {
         this.certificate = certificate;
         this.key = key;
         this.own = own;
-        this.shown = new LiveCredentials(own.current());
+        this.shown = new ReloadableCredentials(own.current());
         look();
     }
 
     /** Returns the node's configured certificate, if any; {@code own} is the fallback. */
-    static Optional<BoughtCertificate> of(NodeFile node, LiveCredentials own) {
+    static Optional<BoughtCertificate> of(NodeFile node, ReloadableCredentials own) {
         return node.certificate()
                 .flatMap(
                         certificate ->
@@ -53,7 +53,7 @@ final class BoughtCertificate {
     }
 
     /** Returns the certificate for clients that do not request the cluster's internal one. */
-    LiveCredentials shown() {
+    ReloadableCredentials shown() {
         return shown;
     }
 

@@ -3,10 +3,10 @@ package dev.covey.dist.node;
 import dev.covey.agent.session.Certificates;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.wire.v1.Held;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Certified implements Certificates {
 
     @Override
     public boolean renewalDue() {
-        return Renewal.due(identity().current().certificate(), around.clock())
+        return RenewalSchedule.due(identity().current().certificate(), around.clock())
                 || !identity().isFromIssuing()
                 || mustReplaceKey();
     }
@@ -59,13 +59,13 @@ final class Certified implements Certificates {
 
     @Override
     public byte[] signingRequest() {
-        return SigningRequest.make(
+        return SigningRequest.create(
                 mustReplaceKey() ? identity().nextKey() : identity().current().key());
     }
 
     @Override
     public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
-        identity().renewed(chain.stream().map(Pem::certificate).toList(), authorities(authorities));
+        identity().renewed(chain.stream().map(PemCodec::certificate).toList(), authorities(authorities));
         masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::becomeMaster);
     }
 
@@ -77,8 +77,8 @@ final class Certified implements Certificates {
         }
     }
 
-    private static Authorities authorities(List<byte[]> all) {
-        return new Authorities(all.stream().map(Pem::certificate).toList());
+    private static TrustBundle authorities(List<byte[]> all) {
+        return new TrustBundle(all.stream().map(PemCodec::certificate).toList());
     }
 
     @Override
@@ -102,10 +102,10 @@ final class Certified implements Certificates {
                                 console,
                                 console.isEmpty() ? List.<X509Certificate>of() : believed)
                         .flatMap(List::stream)
-                        .map(Fingerprint::der)
+                        .map(X509Fingerprint::der)
                         .toList();
         return dev.covey.wire.Certificates.held(
-                certificates, believed.stream().map(Fingerprint::of).toList());
+                certificates, believed.stream().map(X509Fingerprint::of).toList());
     }
 
     @Override

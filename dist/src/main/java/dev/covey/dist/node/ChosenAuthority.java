@@ -3,10 +3,10 @@ package dev.covey.dist.node;
 import dev.covey.master.command.Seals;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.ClusterTrust.Anchor;
-import dev.covey.pki.ca.Authority;
+import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.Store;
 import java.security.cert.X509Certificate;
@@ -26,7 +26,7 @@ final class ChosenAuthority {
 
     /** One decoded revision of the trust row, cached because every handshake needs it. */
     private record Known(
-            long revision, Optional<Authorities> believed, Optional<Authorities> everBelieved) {}
+            long revision, Optional<TrustBundle> believed, Optional<TrustBundle> everBelieved) {}
 
     ChosenAuthority(Identity identity, Store store, Seals seals) {
         this.identity = identity;
@@ -41,13 +41,13 @@ final class ChosenAuthority {
     }
 
     /** Returns the trusted CAs, the issuing one first. */
-    Authorities authorities() {
+    TrustBundle authorities() {
         look();
         return known.believed().orElseGet(identity::authorities);
     }
 
     /** Returns current and former CAs, for agents: the dispatcher verifies their pinned keys. */
-    Authorities everBelieved() {
+    TrustBundle everBelieved() {
         look();
         return known.everBelieved().orElseGet(identity::authorities);
     }
@@ -66,12 +66,12 @@ final class ChosenAuthority {
         }
         ClusterTrust trust = ClusterTrust.read(row);
         X509Certificate issuing = trust.issuing().read();
-        Authority now = identity.masterKeys().authority();
+        CertificateAuthority now = identity.masterKeys().authority();
         List<X509Certificate> vouchers = trust.issuing().readVouchers();
         if (!now.certificate().equals(issuing)) {
-            identity.issueBy(opened(trust.issuing(), issuing).vouchedFor(vouchers));
+            identity.issueBy(opened(trust.issuing(), issuing).withCrossCertificates(vouchers));
         } else if (!vouchers.isEmpty()) {
-            identity.issueBy(now.vouchedFor(vouchers)); // the file has only the key
+            identity.issueBy(now.withCrossCertificates(vouchers)); // the file has only the key
         }
         known =
                 new Known(
@@ -80,8 +80,8 @@ final class ChosenAuthority {
                         Optional.of(trust.everBelieved()));
     }
 
-    private Authority opened(Anchor anchor, X509Certificate certificate) {
+    private CertificateAuthority opened(Anchor anchor, X509Certificate certificate) {
         String key = seals.open(ClusterTrust.ROW, anchor.key().orElseThrow());
-        return Authority.restore(key, Pem.text(List.of(certificate)));
+        return CertificateAuthority.restore(key, PemCodec.text(List.of(certificate)));
     }
 }

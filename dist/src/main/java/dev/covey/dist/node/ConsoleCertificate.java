@@ -3,8 +3,8 @@ package dev.covey.dist.node;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.tls.LiveCredentials;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.util.Collection;
@@ -21,18 +21,18 @@ final class ConsoleCertificate {
 
     private final Surroundings around;
     private final Store store;
-    private final LiveCredentials shown;
+    private final ReloadableCredentials shown;
     private Set<String> hosts;
 
     ConsoleCertificate(Surroundings around, Store store) {
         this.around = around;
         this.store = store;
         this.hosts = hosts();
-        this.shown = new LiveCredentials(around.identity().server(hosts));
+        this.shown = new ReloadableCredentials(around.identity().server(hosts));
     }
 
     /** Returns the served certificate, which is swapped on renewal. */
-    LiveCredentials shown() {
+    ReloadableCredentials shown() {
         return shown;
     }
 
@@ -40,7 +40,7 @@ final class ConsoleCertificate {
     boolean look() {
         Set<String> now = hosts();
         boolean due =
-                Renewal.due(shown.current().certificate(), around.clock())
+                RenewalSchedule.due(shown.current().certificate(), around.clock())
                         || !around.identity().issued(shown.current().certificate());
         if (now.equals(hosts) && !due) {
             return false;

@@ -3,7 +3,7 @@ package dev.covey.dist.node;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.password.Passwords;
+import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.store.Outcome;
 import dev.covey.runtime.task.Tasks;
@@ -69,7 +69,7 @@ final class Founder {
                                                                 + ", but it is missing. Create the"
                                                                 + " cluster again.")))
                         .strip();
-        String hash = new Passwords(around.ids()::secret).hash(password);
+        String hash = new PasswordHasher(around.ids()::secret).hash(password);
         Genesis.of(
                         store.view(),
                         around.node(),

@@ -2,9 +2,9 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.master.subscription.relay.MasterChannel;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.MasterTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.wire.link.Door;
 import java.io.IOException;
 import java.net.URI;
@@ -121,10 +121,10 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
 
     private HttpClient newClient(String master) {
         Identity identity = around.identity();
-        var trust = new MasterTrust(identity::authorities, master::equals);
+        var trust = new MasterTrustManager(identity::authorities, master::equals);
         return HttpClient.newBuilder()
-                .sslContext(Tls.context(new LiveKeys(identity.member()), trust))
-                .sslParameters(Tls.clusterClient())
+                .sslContext(TlsContexts.context(new ReloadingKeyManager(identity.member()), trust))
+                .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_2)
                 .executor(around.tasks()::deliver)
                 .build();

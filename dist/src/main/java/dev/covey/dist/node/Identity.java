@@ -4,16 +4,16 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
@@ -41,9 +41,9 @@ final class Identity {
     private final Ids ids;
     private final MasterKeyFiles masterKeyFiles;
     private volatile Optional<MasterKeys> masterKeys;
-    private final LiveCredentials member;
+    private final ReloadableCredentials member;
     private volatile NodeIdentity current;
-    private volatile Authorities told;
+    private volatile TrustBundle told;
     private volatile List<X509Certificate> console = List.of();
 
     Identity(DataDirectory data, NodeFile node, Clock clock, Ids ids) {
@@ -55,9 +55,9 @@ final class Identity {
         this.masterKeyFiles = new MasterKeyFiles(data.pki());
         this.told = current.authorities();
         List<P256Key> keys =
-                Stream.concat(Stream.of(current.key()), directory.madeKey().stream()).toList();
+                Stream.concat(Stream.of(current.key()), directory.pendingKey().stream()).toList();
         this.masterKeys = masterKeyFiles.load(keys, current.authorities());
-        this.member = new LiveCredentials(current.credentials());
+        this.member = new ReloadableCredentials(current.credentials());
         renewOwn();
     }
 
@@ -76,12 +76,12 @@ final class Identity {
     }
 
     /** Returns the CAs that this node trusts. */
-    Authorities authorities() {
+    TrustBundle authorities() {
         return current.authorities();
     }
 
     /** Returns the credentials presented to other nodes, which are swapped on renewal. */
-    LiveCredentials member() {
+    ReloadableCredentials member() {
         return member;
     }
 
@@ -126,30 +126,30 @@ final class Identity {
     }
 
     /** Installs a renewed certificate, which may be for the replacement key. */
-    synchronized void renewed(List<X509Certificate> chain, Authorities authorities) {
+    synchronized void renewed(List<X509Certificate> chain, TrustBundle bundle) {
         P256Key key =
                 directory
-                        .madeKey()
+                        .pendingKey()
                         .filter(next -> next.publicKey().equals(chain.getFirst().getPublicKey()))
                         .orElse(current.key());
         if (!key.equals(current.key())) {
             masterKeys.ifPresent(keys -> masterKeyFiles.store(keys, key));
         }
-        told = authorities;
-        take(current.renewed(key, chain, needed(chain.getFirst(), authorities)));
+        told = bundle;
+        take(current.renewed(key, chain, needed(chain.getFirst(), bundle)));
     }
 
     /** Trusts these CAs, plus any that this node's certificate or master keys still depend on. */
-    synchronized void believe(Authorities authorities) {
-        told = authorities;
-        Authorities all = needed(current.certificate(), authorities);
+    synchronized void believe(TrustBundle bundle) {
+        told = bundle;
+        TrustBundle all = needed(current.certificate(), bundle);
         if (!all.equals(current.authorities())) {
             take(current.renewed(current.chain(), all));
         }
     }
 
     /** Switches a master to another issuing CA. */
-    synchronized void issueBy(Authority next) {
+    synchronized void issueBy(CertificateAuthority next) {
         MasterKeys keys = new MasterKeys(next, masterKeys().sealKeys());
         // This order ensures that the key on disk always belongs to a trusted CA.
         take(current.renewed(current.chain(), current.authorities().with(next.certificate())));
@@ -164,8 +164,8 @@ final class Identity {
         member.swap(next.credentials());
     }
 
-    private Authorities needed(X509Certificate own, Authorities next) {
-        Authorities signed =
+    private TrustBundle needed(X509Certificate own, TrustBundle next) {
+        TrustBundle signed =
                 next.signerOf(own).isPresent()
                         ? next
                         : current.authorities().signerOf(own).map(next::with).orElse(next);
@@ -199,11 +199,11 @@ final class Identity {
 
     /** On a master: renews the node's own certificate if that is due. */
     void renewOwn() {
-        if (masterKeys.isEmpty() || !Renewal.due(current.certificate(), clock)) {
+        if (masterKeys.isEmpty() || !RenewalSchedule.due(current.certificate(), clock)) {
             return;
         }
-        CertificateOrder order =
-                CertificateOrder.node(
+        CertificateTemplate order =
+                CertificateTemplate.node(
                         node.clusterId(),
                         node.nodeId(),
                         current.key().publicKey(),
@@ -217,19 +217,19 @@ final class Identity {
      *
      * @param hosts the names and addresses that clients connect to
      */
-    Credentials server(Set<String> hosts) {
+    TlsCredentials server(Set<String> hosts) {
         P256Key serverKey = directory.serverKey();
         Set<String> names = new HashSet<>(Set.of("localhost"));
         Set<String> addresses = new HashSet<>(Set.of("127.0.0.1", "::1"));
         hosts.forEach(host -> (IpAddress.is(host) ? addresses : names).add(host));
-        CertificateOrder order =
-                new CertificateOrder(
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server(node.clusterId(), node.nodeId()),
                         serverKey.publicKey(),
                         names,
                         addresses,
                         SERVER_LIFE);
-        return new Credentials(
+        return new TlsCredentials(
                 serverKey.privateKey(),
                 masterKeys().authority().issue(order, clock.instant(), ids::secret));
     }

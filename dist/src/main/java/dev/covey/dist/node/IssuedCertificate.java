@@ -2,10 +2,10 @@ package dev.covey.dist.node;
 
 import dev.covey.master.command.Seals;
 import dev.covey.master.rows.PublicCertificate;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.tls.LiveCredentials;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.Store;
 import java.util.Optional;
 
@@ -17,19 +17,19 @@ final class IssuedCertificate {
 
     private final Store store;
     private final Seals seals;
-    private final LiveCredentials own;
-    private final LiveCredentials shown;
+    private final ReloadableCredentials own;
+    private final ReloadableCredentials shown;
     private Optional<PublicCertificate> read = Optional.empty();
 
-    IssuedCertificate(Store store, Seals seals, LiveCredentials own) {
+    IssuedCertificate(Store store, Seals seals, ReloadableCredentials own) {
         this.store = store;
         this.seals = seals;
         this.own = own;
-        this.shown = new LiveCredentials(own.current());
+        this.shown = new ReloadableCredentials(own.current());
     }
 
     /** Returns the certificate for clients that do not request the cluster's internal one. */
-    LiveCredentials shown() {
+    ReloadableCredentials shown() {
         return shown;
     }
 
@@ -44,9 +44,9 @@ final class IssuedCertificate {
         read = now;
     }
 
-    private Credentials credentials(PublicCertificate certificate) {
+    private TlsCredentials credentials(PublicCertificate certificate) {
         String key = seals.open(PublicCertificate.ROW, certificate.key());
-        return new Credentials(
-                P256Key.readPem(key).privateKey(), Pem.certificates(certificate.chain()));
+        return new TlsCredentials(
+                P256Key.readPem(key).privateKey(), PemCodec.certificates(certificate.chain()));
     }
 }

@@ -8,11 +8,11 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
-import dev.covey.pki.seal.Sealer;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.seal.SecretSealer;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -33,7 +33,7 @@ final class Keys implements Seals, Issuer {
     private final Store store;
     private final Clock clock;
     private final Ids ids;
-    private final Sealer sealer;
+    private final SecretSealer sealer;
     private final String cluster;
     private final ChosenAuthority chosen;
     private final NextKeys nextKeys;
@@ -46,7 +46,7 @@ final class Keys implements Seals, Issuer {
         this.store = store;
         this.clock = around.clock();
         this.ids = around.ids();
-        this.sealer = new Sealer(identity.masterKeys().sealKeys(), ids::secret);
+        this.sealer = new SecretSealer(identity.masterKeys().sealKeys(), ids::secret);
         this.chosen = new ChosenAuthority(identity, store, this);
     }
 
@@ -65,7 +65,7 @@ final class Keys implements Seals, Issuer {
         return chosen;
     }
 
-    Authority authority() {
+    CertificateAuthority authority() {
         return chosen.keys().authority();
     }
 
@@ -84,7 +84,7 @@ final class Keys implements Seals, Issuer {
         try {
             SigningRequest request = SigningRequest.read(signingRequest);
             var its = new Resources(store.view()).need(Type.NODE, node);
-            String pin = Fingerprint.ofKey(request.key());
+            String pin = X509Fingerprint.ofKey(request.key());
             return pin.equals(its.spec().keyPin())
                     ? CompletableFuture.completedStage(issue(node, request, masterKeys))
                     : nextKeys.accept(its, pin).thenApply(_ -> issue(node, request, masterKeys));
@@ -101,8 +101,8 @@ final class Keys implements Seals, Issuer {
     /** Call only with a key pinned for the node: a renewal never changes its identity. */
     private Renewed issue(String node, SigningRequest request, boolean masterKeys) {
         NodeSpec spec = new Resources(store.view()).need(Type.NODE, node).spec();
-        CertificateOrder order =
-                CertificateOrder.node(cluster, node, request.key(), Set.of(), Set.of());
+        CertificateTemplate order =
+                CertificateTemplate.node(cluster, node, request.key(), Set.of(), Set.of());
         List<X509Certificate> chain = authority().issue(order, clock.instant(), ids::secret);
         Optional<byte[]> box =
                 masterKeys && spec.master()
@@ -112,6 +112,6 @@ final class Keys implements Seals, Issuer {
     }
 
     private static List<byte[]> der(List<X509Certificate> certificates) {
-        return certificates.stream().map(Fingerprint::der).toList();
+        return certificates.stream().map(X509Fingerprint::der).toList();
     }
 }

@@ -4,10 +4,10 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.client.Dialer;
@@ -135,9 +135,9 @@ final class Links implements Dialer, AutoCloseable {
 
     /** Creates a context for one connection; the peer must be the node that was dialled. */
     private SSLContext tls() {
-        return Tls.context(
-                new LiveKeys(around.identity().member()),
-                new MemberTrust(
+        return TlsContexts.context(
+                new ReloadingKeyManager(around.identity().member()),
+                new MemberTrustManager(
                         around.identity()::authorities,
                         _ -> MemberPolicy.allowed(),
                         ExpectedPeer.namedByHost(),

@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.pki.Sha256Digests;
 import dev.covey.dist.bundle.Bundle;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.OwnAddress;
@@ -43,16 +44,16 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.password.Passwords;
+import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.MasterTrust;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.resource.Resources;
@@ -96,7 +97,7 @@ final class MasterPart implements MemberPart {
     private final Telemetry telemetry;
     private final ClusterTime time;
     private final ConsoleCertificate certificate;
-    private final LiveCredentials server;
+    private final ReloadableCredentials server;
     private final Optional<BoughtCertificate> bought;
     private final IssuedCertificate issued;
     private final AnswerPort answers;
@@ -152,7 +153,7 @@ final class MasterPart implements MemberPart {
         addresses = new OwnAddresses(node.listen());
         zone = closing.add(new ZoneServer(store, node.nodeId(), around.tasks(), around.clock()));
         new Founder(around, store).foundOnce();
-        String token = new Tokens(around.ids()::secret).api();
+        String token = new BearerTokens(around.ids()::secret).api();
         errands = new Errands(this::ask, around.tasks(), around.ids());
         control = closing.add(new ControlPlane(seat(token), Drive.threads(around.clock())));
         control.start();
@@ -264,9 +265,9 @@ final class MasterPart implements MemberPart {
     }
 
     private SSLContext agentsTls() {
-        return Tls.context(
-                new LiveKeys(around.identity().member()),
-                new MemberTrust(
+        return TlsContexts.context(
+                new ReloadingKeyManager(around.identity().member()),
+                new MemberTrustManager(
                         keys.chosen()::everBelieved,
                         storePart.members()::judgeAgent,
                         ExpectedPeer.any(),
@@ -275,9 +276,9 @@ final class MasterPart implements MemberPart {
     }
 
     private HttpServer.Listen listen() {
-        LiveKeys shown = new LiveKeys(server, open());
-        MemberTrust trust =
-                new MemberTrust(
+        ReloadingKeyManager shown = new ReloadingKeyManager(server, open());
+        MemberTrustManager trust =
+                new MemberTrustManager(
                         around.identity()::authorities,
                         storePart.members(),
                         ExpectedPeer.any(),
@@ -286,7 +287,7 @@ final class MasterPart implements MemberPart {
         return new HttpServer.Listen(
                 around.node().listen(),
                 around.node().ports().https(),
-                Optional.of(Tls.context(shown, trust)),
+                Optional.of(TlsContexts.context(shown, trust)),
                 Bounds.PUBLIC);
     }
 
@@ -304,7 +305,7 @@ final class MasterPart implements MemberPart {
                 new ApiPorts.State(store, decoded, store.quorum(), telemetry),
                 new ApiPorts.Trust(
                         keys,
-                        new Passwords(around.ids()::secret),
+                        new PasswordHasher(around.ids()::secret),
                         keys.chosen()::keys,
                         keys.chosen()::authorities,
                         this::masters,
@@ -332,9 +333,9 @@ final class MasterPart implements MemberPart {
     }
 
     private SSLContext forwardTls() {
-        return Tls.context(
-                new LiveKeys(around.identity().member()),
-                new MasterTrust(around.identity()::authorities, storePart.members()::isMaster));
+        return TlsContexts.context(
+                new ReloadingKeyManager(around.identity().member()),
+                new MasterTrustManager(around.identity()::authorities, storePart.members()::isMaster));
     }
 
     private byte[] masters(Resources resources) {
@@ -345,13 +346,13 @@ final class MasterPart implements MemberPart {
     }
 
     /** Returns the certificate for clients that do not request the cluster's internal one. */
-    private LiveCredentials open() {
+    private ReloadableCredentials open() {
         return bought.map(BoughtCertificate::shown).orElse(issued.shown());
     }
 
     private String serverPin() {
         byte[] key = open().current().certificate().getPublicKey().getEncoded();
-        return Base64.getEncoder().encodeToString(dev.covey.pki.Digest.sha256(key));
+        return Base64.getEncoder().encodeToString(Sha256Digests.sha256(key));
     }
 
     private void follow() {

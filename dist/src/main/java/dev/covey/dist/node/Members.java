@@ -8,7 +8,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.Peer;
+import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.View;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class Members implements MemberPolicy {
     }
 
     @Override
-    public Verdict judge(Peer peer) {
+    public Verdict evaluate(PeerIdentity peer) {
         String id = peer.name().id();
         Optional<Resource<NodeSpec, NodeStatus>> node = node(id);
         if (node.isEmpty()) {
@@ -56,7 +56,7 @@ final class Members implements MemberPolicy {
     }
 
     @Override
-    public boolean pins(Peer peer) {
+    public boolean pins(PeerIdentity peer) {
         View now = view.get();
         return new Resources(now)
                 .get(Type.NODE, peer.name().id())
@@ -84,9 +84,9 @@ final class Members implements MemberPolicy {
      * Verifies a peer on the agent port, rejecting only a wrong key. Removed and unknown nodes pass
      * the handshake so that the dispatcher can tell them why they are refused.
      */
-    Verdict judgeAgent(Peer peer) {
+    Verdict judgeAgent(PeerIdentity peer) {
         return node(peer.name().id()).isPresent() && !pins(peer)
-                ? judge(peer)
+                ? evaluate(peer)
                 : MemberPolicy.allowed();
     }
 }

@@ -8,11 +8,11 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Peer;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.PeerIdentity;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.resource.Resources;
@@ -40,9 +40,9 @@ final class StorePart implements MemberPart {
         listed = new ListedMasters(around.directory().masters());
         members = new Members(() -> store().view(), this::isVouchedFor);
         tls =
-                Tls.context(
-                        new LiveKeys(around.identity().member()),
-                        new MemberTrust(
+                TlsContexts.context(
+                        new ReloadingKeyManager(around.identity().member()),
+                        new MemberTrustManager(
                                 around.identity()::authorities,
                                 new Peers(),
                                 ExpectedPeer.any(),
@@ -90,14 +90,14 @@ final class StorePart implements MemberPart {
     /** Admits masters and witnesses to the members' port, and no worker. */
     private final class Peers implements PeerDirectory, MemberPolicy {
         @Override
-        public Verdict judge(Peer peer) {
+        public Verdict evaluate(PeerIdentity peer) {
             return isRemoved(peer.name().id())
                     ? MemberPolicy.denied("node " + peer.name().id() + " is no master or witness")
-                    : members.judge(peer);
+                    : members.evaluate(peer);
         }
 
         @Override
-        public boolean pins(Peer peer) {
+        public boolean pins(PeerIdentity peer) {
             return members.pins(peer);
         }
 

@@ -6,14 +6,14 @@ import dev.covey.master.rows.PublicCertificate;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.CertificateFiles;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.seal.Sealer;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,14 +55,14 @@ final class WorkerAcmeCertificate {
     }
 
     /** Saves the masters' certificate on a master that is about to become a worker. */
-    static void inherit(Surroundings around, PublicCertificate shared, Sealer sealer) {
+    static void inherit(Surroundings around, PublicCertificate shared, SecretSealer sealer) {
         SecretFile.write(
                 around.directory().pki().resolve(INHERITED),
                 shared.chain() + sealer.openText(PublicCertificate.ROW, shared.key()));
     }
 
     /** Reads the certificate to show, if this node has one. */
-    Optional<Credentials> load() {
+    Optional<TlsCredentials> load() {
         return Stream.of(inherited, own)
                 .filter(Files::exists)
                 .findFirst()
@@ -99,10 +99,10 @@ final class WorkerAcmeCertificate {
 
     private boolean isDue(String name) {
         return Files.exists(inherited)
-                || load().map(Credentials::certificate)
+                || load().map(TlsCredentials::certificate)
                         .filter(
                                 leaf ->
-                                        Renewal.due(leaf, around.clock())
+                                        RenewalSchedule.due(leaf, around.clock())
                                                 || !HostNames.cover(leaf, name))
                         .isPresent();
     }
@@ -110,9 +110,9 @@ final class WorkerAcmeCertificate {
     /** Port 80 is open only during the order. */
     private String order(AcmeSettings settings, String name) throws InterruptedException {
         P256Key key =
-                SecretFile.readText(account, Pem.MOST)
+                SecretFile.readText(account, PemCodec.MAX_LENGTH)
                         .map(P256Key::readPem)
-                        .orElseGet(P256Key::make);
+                        .orElseGet(P256Key::generate);
         SecretFile.write(account, key.pem());
         Map<String, String> answers = new ConcurrentHashMap<>();
         Function<String, Optional<String>> known = token -> Optional.ofNullable(answers.get(token));

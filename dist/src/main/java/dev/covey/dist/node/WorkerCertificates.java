@@ -8,13 +8,13 @@ import dev.covey.master.subscription.relay.RelayProtocol;
 import dev.covey.master.subscription.relay.RelayProtocol.CertificateReply;
 import dev.covey.master.subscription.relay.RelayProtocol.CertificateRequest;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.seal.Sealer;
+import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.View;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class WorkerCertificates {
     private final MasterChannel masters;
     private final Path file;
     private final WorkerAcmeCertificate acme;
-    private final LiveCredentials issued;
+    private final ReloadableCredentials issued;
     private final Optional<BoughtCertificate> bought;
     private long dueAt;
 
@@ -51,7 +51,7 @@ final class WorkerCertificates {
         this.masters = masters;
         this.file = around.directory().pki().resolve(FILE);
         this.acme = new WorkerAcmeCertificate(around);
-        this.issued = new LiveCredentials(around.identity().member().current());
+        this.issued = new ReloadableCredentials(around.identity().member().current());
         this.dueAt = around.clock().nanos();
         load();
         this.bought = BoughtCertificate.of(around.node(), issued);
@@ -65,7 +65,7 @@ final class WorkerCertificates {
         NodeFile node = around.node();
         try {
             MasterKeys keys = around.identity().masterKeys();
-            CertificateOrder order =
+            CertificateTemplate order =
                     RelayCertificateOrder.of(
                             new Resources(view),
                             node.clusterId(),
@@ -73,9 +73,9 @@ final class WorkerCertificates {
                             around.identity().serverKey().publicKey());
             var chain =
                     keys.authority().issue(order, around.clock().instant(), around.ids()::secret);
-            SecretFile.write(around.directory().pki().resolve(FILE), Pem.text(chain));
+            SecretFile.write(around.directory().pki().resolve(FILE), PemCodec.text(chain));
             if (node.certificate().isEmpty() && !order.dnsNames().isEmpty()) {
-                Sealer sealer = new Sealer(keys.sealKeys(), around.ids()::secret);
+                SecretSealer sealer = new SecretSealer(keys.sealKeys(), around.ids()::secret);
                 PublicCertificate.of(view)
                         .ifPresent(shared -> WorkerAcmeCertificate.inherit(around, shared, sealer));
             }
@@ -85,7 +85,7 @@ final class WorkerCertificates {
     }
 
     /** The credentials for clients that do not ask for the cluster's own. */
-    LiveCredentials shown() {
+    ReloadableCredentials shown() {
         return bought.map(BoughtCertificate::shown).orElse(issued);
     }
 
@@ -120,9 +120,9 @@ final class WorkerCertificates {
         }
     }
 
-    private Optional<Credentials> fromCluster() {
-        return SecretFile.readText(file, Pem.MOST)
-                .map(Pem::certificates)
-                .map(chain -> new Credentials(around.identity().serverKey().privateKey(), chain));
+    private Optional<TlsCredentials> fromCluster() {
+        return SecretFile.readText(file, PemCodec.MAX_LENGTH)
+                .map(PemCodec::certificates)
+                .map(chain -> new TlsCredentials(around.identity().serverKey().privateKey(), chain));
     }
 }

@@ -4,9 +4,9 @@ import dev.covey.master.api.server.Bounds;
 import dev.covey.master.api.server.HttpServer;
 import dev.covey.master.subscription.relay.ProfileCache;
 import dev.covey.master.subscription.relay.SubscriptionRelay;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.Tasks;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -43,9 +43,9 @@ final class WorkerHttpsPort implements AutoCloseable {
         var certificates = new WorkerCertificates(around, masters);
         var routes = new WorkerRoutes(relay::answer, new Probes(around, agent)::answer);
         SSLContext tls =
-                Tls.context(
-                        new LiveKeys(around.identity().member(), certificates.shown()),
-                        DatedTrust.ofServers(around.identity()::authorities, around.clock()));
+                TlsContexts.context(
+                        new ReloadingKeyManager(around.identity().member(), certificates.shown()),
+                        HttpsTrustManager.ofServers(around.identity()::authorities, around.clock()));
         boolean listening = listen(around.node().listen(), tls, routes);
         if (!listening || !around.node().within(port()).host().equals(LOOPBACK)) {
             listen(LOOPBACK, tls, routes);

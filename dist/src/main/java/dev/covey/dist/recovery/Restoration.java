@@ -13,7 +13,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.NodeIdentity;
@@ -97,7 +97,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         IdentityDirectory identities = new IdentityDirectory(directory.pki());
         P256Key key = identities.key();
         var order =
-                CertificateOrder.node(
+                CertificateTemplate.node(
                         node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
         var chain = archive.keys().authority().issue(order, clock.instant(), ids::secret);
         identities.store(new NodeIdentity(key, chain, archive.authorities()));

@@ -2,7 +2,7 @@ package dev.covey.dist.service;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class Systemd implements Background {
     static String name(Path dataDirectory) {
         return dataDirectory.equals(USUAL)
                 ? "covey"
-                : "covey-" + Digest.hex(dataDirectory.toString()).substring(0, 8);
+                : "covey-" + Sha256Digests.hex(dataDirectory.toString()).substring(0, 8);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.covey.dist.unjoined;
 
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,10 +28,10 @@ final class CodeFile implements AutoCloseable {
     /** Writes the code to a file if the folder is writable. */
     static CodeFile write(Path folder, DataDirectory directory, MachineCode code) {
         Path root = directory.root();
-        String suffix = root.equals(USUAL) ? "" : "-" + Digest.hex(root.toString()).substring(0, 8);
+        String suffix = root.equals(USUAL) ? "" : "-" + Sha256Digests.hex(root.toString()).substring(0, 8);
         Path file = folder.resolve("join-code" + suffix);
         try {
-            SecretFile.ownDirectory(folder);
+            SecretFile.ensurePrivateDirectory(folder);
             SecretFile.write(file, code.text() + "\n");
             return new CodeFile(folder, Optional.of(file));
         } catch (ProblemException e) {

@@ -2,9 +2,9 @@ package dev.covey.dist.unjoined;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.RandomText;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.time.Clock;
 import java.net.InetAddress;
@@ -34,7 +34,7 @@ final class MachineCode {
     private final String code;
     private final RateLimiter tries;
 
-    MachineCode(Randomness random, Clock clock) {
+    MachineCode(RandomSource random, Clock clock) {
         this.code = RandomText.of(random, ALPHABET, LENGTH);
         this.tries = new RateLimiter(PAUSE, FREE_TRIES, clock);
     }
@@ -50,7 +50,7 @@ final class MachineCode {
             throw locked("Try again in %d s.".formatted(PAUSE.toSeconds()));
         }
         boolean brief = given.length() <= LONGEST;
-        if (brief && Digest.same(code, plain(given))) {
+        if (brief && Sha256Digests.constantTimeEquals(code, plain(given))) {
             tries.refund(from, FREE_TRIES);
             return;
         }

@@ -9,15 +9,15 @@ import dev.covey.master.api.server.Bounds;
 import dev.covey.master.api.server.HttpServer;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -63,28 +63,28 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     PagePort(NodePlan plan, Clock clock, Tasks tasks) {
         this.clock = clock;
         this.tasks = tasks;
-        Authority authority = Authority.make("unjoined", clock.instant(), Ids.secure()::secret);
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                new CertificateOrder(
+        CertificateAuthority authority = CertificateAuthority.create("unjoined", clock.instant(), Ids.secure()::secret);
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server("unjoined", "page"),
                         key.publicKey(),
                         Set.of(),
                         Set.of(),
                         LIFE);
-        Credentials shown =
-                new Credentials(
+        TlsCredentials shown =
+                new TlsCredentials(
                         key.privateKey(),
                         List.of(
                                 authority
                                         .issue(order, clock.instant(), Ids.secure()::secret)
                                         .getFirst()));
-        Authorities none = new Authorities(List.of(authority.certificate()));
+        TrustBundle none = new TrustBundle(List.of(authority.certificate()));
         SSLContext tls =
-                Tls.context(
-                        new LiveKeys(new LiveCredentials(shown)),
-                        DatedTrust.ofServers(() -> none, clock));
-        this.fingerprint = Fingerprint.of(shown.certificate());
+                TlsContexts.context(
+                        new ReloadingKeyManager(new ReloadableCredentials(shown)),
+                        HttpsTrustManager.ofServers(() -> none, clock));
+        this.fingerprint = X509Fingerprint.of(shown.certificate());
         this.listen =
                 new HttpServer.Listen(
                         plan.listen(), plan.ports().https(), Optional.of(tls), BOUNDS);

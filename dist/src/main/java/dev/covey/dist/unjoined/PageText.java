@@ -1,7 +1,7 @@
 package dev.covey.dist.unjoined;
 
 import dev.covey.master.api.http.Response;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,7 +43,7 @@ final class PageText {
     private static String hash(String text, String element) {
         int from = text.indexOf("<" + element + ">") + element.length() + 2;
         String inner = text.substring(from, text.indexOf("</" + element + ">"));
-        byte[] digest = Digest.sha256(inner.getBytes(StandardCharsets.UTF_8));
+        byte[] digest = Sha256Digests.sha256(inner.getBytes(StandardCharsets.UTF_8));
         return "sha256-" + Base64.getEncoder().encodeToString(digest);
     }
 }

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
@@ -92,15 +92,15 @@ final class Joiners {
 
     /** A node of another cluster, with the names of this one. */
     private Member foreign() throws IOException {
-        Authority authority = Authority.make("another", Instant.now(), Ids.secure()::secret);
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                CertificateOrder.node("another", "n1", key.publicKey(), Set.of(), Set.of());
+        CertificateAuthority authority = CertificateAuthority.create("another", Instant.now(), Ids.secure()::secret);
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                CertificateTemplate.node("another", "n1", key.publicKey(), Set.of(), Set.of());
         return new Member(
-                new Credentials(
+                new TlsCredentials(
                         key.privateKey(),
                         authority.issue(order, Instant.now(), Ids.secure()::secret)),
-                new Authorities(List.of(authority.certificate())));
+                new TrustBundle(List.of(authority.certificate())));
     }
 
     /** Refused in the handshake, on every port where certificates count. */

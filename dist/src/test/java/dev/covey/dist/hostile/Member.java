@@ -6,17 +6,17 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.FreePorts;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 /**
  * A machine with a certificate: that of a worker which joined in earnest, or of another cluster.
  */
-record Member(Credentials shown, Authorities authorities) {
+record Member(TlsCredentials shown, TrustBundle authorities) {
 
     private static final int OTHER_PORTS = FreePorts.block();
 
@@ -54,9 +54,9 @@ record Member(Credentials shown, Authorities authorities) {
 
     /** Its side of mutual TLS; it believes whoever its cluster's authority vouches for. */
     SSLContext tls() {
-        return Tls.context(
-                new LiveKeys(new LiveCredentials(shown)),
-                new MemberTrust(
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(shown)),
+                new MemberTrustManager(
                         () -> authorities,
                         _ -> MemberPolicy.allowed(),
                         ExpectedPeer.any(),

@@ -17,7 +17,7 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
@@ -49,10 +49,10 @@ class RestorationTest {
     @TempDir Path disk;
 
     private static Archive archive() {
-        MasterKeys keys = MasterKeys.make(Scene.CLUSTER, Scene.NOW, IDS::secret);
+        MasterKeys keys = MasterKeys.generate(Scene.CLUSTER, Scene.NOW, IDS::secret);
         return new Archive(
                 new Archive.Origin(Scene.CLUSTER, "m3", Scene.NOW, "0.1.0"),
-                Authorities.of(keys.authority().certificate()),
+                TrustBundle.of(keys.authority().certificate()),
                 keys,
                 Scene.state());
     }

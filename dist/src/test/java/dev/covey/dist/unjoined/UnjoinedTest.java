@@ -102,7 +102,7 @@ class UnjoinedTest {
                         List.of(new HostPort("127.0.0.1", port)),
                         "ab".repeat(32),
                         Ids.secure().id(),
-                        JoinSecret.make(Ids.secure()::secret),
+                        JoinSecret.generate(Ids.secure()::secret),
                         Set.of(role),
                         Instant.parse("2100-01-01T00:00:00Z"))
                 .text();

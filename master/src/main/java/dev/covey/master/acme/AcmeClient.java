@@ -3,7 +3,7 @@ package dev.covey.master.acme;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ final class AcmeClient {
 
         /** Gets the certificate. */
         Issued take() throws InterruptedException {
-            P256Key key = P256Key.make();
+            P256Key key = P256Key.generate();
             try {
                 order.execute(pair(key));
                 if (order.waitForCompletion(PATIENCE) != Status.VALID) {
@@ -135,7 +135,7 @@ final class AcmeClient {
                             "to issue the certificate",
                             order.getError().map(AcmeClient::detail).orElse("no"));
                 }
-                return new Issued(Pem.text(order.getCertificate().getCertificateChain()), key);
+                return new Issued(PemCodec.text(order.getCertificate().getCertificateChain()), key);
             } catch (AcmeException e) {
                 throw failed("to issue the certificate", String.valueOf(e.getMessage()));
             }

@@ -15,7 +15,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.time.Clock;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -69,7 +69,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
         context.step();
         steps.run(context, "certificate", new TakeDomainCertificate(id, certificate));
         return "valid until "
-                + Pem.certificates(issued.chain()).getFirst().getNotAfter().toInstant();
+                + PemCodec.certificates(issued.chain()).getFirst().getNotAfter().toInstant();
     }
 
     /** Checks the challenge first, because ACME servers allow only a few failures per hour. */
@@ -101,7 +101,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
 
     /** Creates an ACME account key whose challenges the load balancers can answer. */
     public static DomainAccount account(Seals seals) {
-        P256Key key = P256Key.make();
+        P256Key key = P256Key.generate();
         return new DomainAccount(
                 seals.seal(DomainAccount.ROW, key.pem()),
                 Base64.getUrlEncoder()

@@ -106,7 +106,7 @@ public record OrderJob(Steps steps, Seals seals, Clock clock) implements Job {
                         .filter(held -> held.directory().equals(settings.directory()))
                         .map(PublicCertificate::account);
         return known.map(key -> P256Key.readPem(seals.open(PublicCertificate.ROW, key)))
-                .orElseGet(P256Key::make);
+                .orElseGet(P256Key::generate);
     }
 
     private SealedSecret sealed(P256Key key) {

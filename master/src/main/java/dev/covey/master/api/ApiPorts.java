@@ -11,8 +11,8 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.errand.Errands;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.password.Passwords;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.password.PasswordHasher;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.blob.Blobs;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.quorum.Quorum;
@@ -62,9 +62,9 @@ public record ApiPorts(String self, Machine machine, State state, Trust trust, O
      */
     public record Trust(
             Seals seals,
-            Passwords passwords,
+            PasswordHasher passwords,
             Supplier<MasterKeys> keys,
-            Supplier<Authorities> authorities,
+            Supplier<TrustBundle> authorities,
             Function<Resources, byte[]> masters,
             Supplier<String> serverPin,
             @Nullable LocalRoot root) {}

@@ -71,8 +71,8 @@ import dev.covey.master.openstack.Stacks;
 import dev.covey.master.subscription.Subscriptions;
 import dev.covey.master.subscription.choice.Boards;
 import dev.covey.master.webhook.Messenger;
-import dev.covey.pki.token.Tokens;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.Decoded;
 import dev.covey.runtime.task.Tasks;
 import java.io.IOException;
@@ -184,7 +184,7 @@ public final class MasterApi implements AutoCloseable {
                             state.quorum(),
                             state.store().leadership(),
                             new ResourceViews(abroad.sights()),
-                            () -> Fingerprint.of(ports.trust().authorities().get().current()));
+                            () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
             Commands commands = new Commands(state.store(), machine.time(), machine.ids(), decoded);
             this.desk = new Desk(reader, live, commands);
             this.authenticator = new Authenticator(machine.time(), ports.trust().root());
@@ -392,7 +392,7 @@ public final class MasterApi implements AutoCloseable {
                             ports.outside().loggedIn());
             List<Endpoint> all = new ArrayList<>();
             all.addAll(
-                    new SessionEndpoints(desk, logins, new Tokens(machine.ids()::secret))
+                    new SessionEndpoints(desk, logins, new BearerTokens(machine.ids()::secret))
                             .endpoints());
             all.addAll(new AccountEndpoints(desk, lists, logins, machine.ids()).endpoints());
             return all;

@@ -14,7 +14,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -49,7 +49,7 @@ public final class BackupJob implements Job {
      * @param disk local directory for the staging file
      */
     public record Ports(
-            Supplier<Archive> contents, Path disk, Places places, Seals seals, Randomness random) {}
+            Supplier<Archive> contents, Path disk, Places places, Seals seals, RandomSource random) {}
 
     /** Creates the job. */
     public BackupJob(Ports ports) {

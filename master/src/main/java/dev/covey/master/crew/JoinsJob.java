@@ -20,7 +20,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
@@ -42,7 +42,7 @@ public record JoinsJob(
         Steps steps,
         InviteInstance.Writer writer,
         Seals seals,
-        Randomness random,
+        RandomSource random,
         Clock clock,
         Consumer<Duration> pause)
         implements Job {
@@ -104,7 +104,7 @@ public record JoinsJob(
             steps.run(
                     context,
                     "inbound",
-                    new CreateInbound(node.id(), inbound, RealityKeys.make(random), seals));
+                    new CreateInbound(node.id(), inbound, RealityKeys.generate(random), seals));
         }
         return "worker " + node.name();
     }

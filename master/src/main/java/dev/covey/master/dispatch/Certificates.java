@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.master.rows.ObservedCertificates.Item;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.wire.v1.Held;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 final class Certificates {
 
     /** The node certificate, two console certificates and the CAs. */
-    private static final int MOST = 3 + Authorities.MOST;
+    private static final int MOST = 3 + TrustBundle.MAX_CERTIFICATES;
 
     private static final int LONGEST = 16 << 10;
     private static final int DIGEST = 64;
@@ -31,7 +31,7 @@ final class Certificates {
                             .limit(MOST)
                             .filter(der -> der.size() <= LONGEST)
                             .map(ByteString::toByteArray)
-                            .map(Pem::certificate)
+                            .map(PemCodec::certificate)
                             .toList();
             boolean own =
                     !all.isEmpty()
@@ -45,7 +45,7 @@ final class Certificates {
                                     name,
                                     all.stream().map(Item::of).toList(),
                                     held.getBelievedList().stream()
-                                            .limit(Authorities.MOST)
+                                            .limit(TrustBundle.MAX_CERTIFICATES)
                                             .filter(digest -> digest.length() == DIGEST)
                                             .toList()))
                     : Optional.empty();

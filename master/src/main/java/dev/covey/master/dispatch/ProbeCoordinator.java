@@ -10,7 +10,7 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Row;
@@ -46,7 +46,7 @@ final class ProbeCoordinator {
     /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
     static String credential(String privateKey) {
         ByteBuffer hash =
-                ByteBuffer.wrap(Digest.sha256(Json.utf8("covey probe user " + privateKey)));
+                ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8("covey probe user " + privateKey)));
         return new UUID(hash.getLong(), hash.getLong()).toString();
     }
 

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.master.rows.ObservedCertificates;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
 import dev.covey.wire.v1.FromMaster;
@@ -71,7 +71,7 @@ final class Trusts {
             Trust.Builder trust = Trust.newBuilder();
             ClusterTrust.of(view).stream()
                     .flatMap(chosen -> chosen.authorities().certificates().stream())
-                    .forEach(c -> trust.addAuthorities(ByteString.copyFrom(Fingerprint.der(c))));
+                    .forEach(c -> trust.addAuthorities(ByteString.copyFrom(X509Fingerprint.der(c))));
             common = trust.build();
         }
         return common;

@@ -3,8 +3,8 @@ package dev.covey.master.fleet;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.tls.PinnedTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -136,8 +136,8 @@ public final class RemoteClient {
 
     private HttpClient client(String caDigest) {
         return HttpClient.newBuilder()
-                .sslContext(Tls.context(null, new PinnedTrust(caDigest, time)))
-                .sslParameters(Tls.clusterClient())
+                .sslContext(TlsContexts.context(null, new PinnedTrustManager(caDigest, time)))
+                .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(CONNECT)
@@ -152,7 +152,7 @@ public final class RemoteClient {
     }
 
     private static String reason(IOException e, Contact contact) {
-        if (Tls.problem(e).filter(p -> p.code().equals("authority_unknown")).isPresent()) {
+        if (TlsContexts.problem(e).filter(p -> p.code().equals("authority_unknown")).isPresent()) {
             return "its CA does not have the SHA-256 digest %s, so nothing was sent"
                     .formatted(contact.caDigest());
         }
@@ -163,7 +163,7 @@ public final class RemoteClient {
                     case IOException _ when e.getMessage() != null -> e.getMessage();
                     default -> "no connection";
                 };
-        String whole = Tls.problem(e).map(Problem::message).orElse(text);
+        String whole = TlsContexts.problem(e).map(Problem::message).orElse(text);
         return whole.length() <= LONGEST_REASON ? whole : whole.substring(0, LONGEST_REASON);
     }
 

@@ -3,7 +3,7 @@ package dev.covey.master.openstack;
 import dev.covey.master.openstack.StackOrder.Entrance;
 import dev.covey.master.openstack.StackOrder.Server;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +55,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
             }
             resources.set(SERVER + server.id(), part("OS::Nova::Server", properties));
         }
-        return new Template(tree, Digest.hex(Json.bytes(tree)), networks);
+        return new Template(tree, Sha256Digests.hex(Json.bytes(tree)), networks);
     }
 
     private static List<Server> sorted(List<Server> servers) {
@@ -75,7 +75,7 @@ record Template(ObjectNode tree, String digest, Set<String> networks) {
     }
 
     private static String shortDigest(String text) {
-        return Digest.hex(text).substring(0, 32);
+        return Sha256Digests.hex(text).substring(0, 32);
     }
 
     private static ObjectNode firewall(StackOrder order) {

@@ -1,7 +1,7 @@
 package dev.covey.master.openstack;
 
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -81,7 +81,7 @@ final class Wire {
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .connectTimeout(CONNECT);
         if (!authorities.isEmpty()) {
-            client.sslContext(Tls.outside(Pem.certificates(authorities)));
+            client.sslContext(TlsContexts.externalClient(PemCodec.certificates(authorities)));
         }
         return client.build();
     }

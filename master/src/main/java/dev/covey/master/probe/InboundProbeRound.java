@@ -1,7 +1,7 @@
 package dev.covey.master.probe;
 
 import dev.covey.master.rows.ProbeVerdict;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.ProbeRequest;
@@ -44,12 +44,12 @@ public final class InboundProbeRound {
         this.inbounds = List.copyOf(inbounds);
         NavigableMap<String, String> ring = new TreeMap<>();
         new TreeMap<>(workers)
-                .forEach((node, address) -> ring.putIfAbsent(Digest.hex(address), node));
+                .forEach((node, address) -> ring.putIfAbsent(Sha256Digests.hex(address), node));
         inbounds.stream()
                 .filter(inbound -> workers.containsKey(inbound.node()))
                 .forEach(inbound -> assign(inbound.node(), inbound));
         for (ProbedInbound inbound : inbounds) {
-            String position = Digest.hex(inbound.target().getHost());
+            String position = Sha256Digests.hex(inbound.target().getHost());
             Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
                     .flatMap(part -> part.entrySet().stream())
                     .limit(WITNESSES_PER_INBOUND)

@@ -13,7 +13,7 @@ import dev.covey.model.JoinStringStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +127,7 @@ public final class AuthorityRotation implements Job {
 
     private static String names(ClusterTrust trust) {
         return String.join(
-                ", ", trust.authorities().certificates().stream().map(Fingerprint::of).toList());
+                ", ", trust.authorities().certificates().stream().map(X509Fingerprint::of).toList());
     }
 
     private void until(JobContext context, String what, Predicate<ObservedCertificates> done)
@@ -144,6 +144,6 @@ public final class AuthorityRotation implements Job {
     }
 
     private static String digest(Anchor anchor) {
-        return Fingerprint.of(anchor.read());
+        return X509Fingerprint.of(anchor.read());
     }
 }

@@ -3,8 +3,8 @@ package dev.covey.master.rotation;
 import dev.covey.master.command.Seals;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.ClusterTrust.Anchor;
-import dev.covey.pki.Randomness;
-import dev.covey.pki.ca.Authority;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param time cluster time
  */
 public record Heirs(
-        Supplier<Authority> issuing, Seals seals, InstantSource time, Randomness random) {
+        Supplier<CertificateAuthority> issuing, Seals seals, InstantSource time, RandomSource random) {
 
     /** Returns the trust state before any rotation. */
     ClusterTrust founding() {
@@ -27,11 +27,11 @@ public record Heirs(
 
     /** Creates a new CA, cross-signed by the current one. */
     Anchor after(Anchor now) {
-        Authority old = issuing.get();
+        CertificateAuthority old = issuing.get();
         Instant at = time.instant();
-        Authority next = Authority.make(old.clusterId(), at, random);
+        CertificateAuthority next = CertificateAuthority.create(old.clusterId(), at, random);
         X509Certificate its = next.certificate();
         return now.next(
-                its, seals.seal(ClusterTrust.ROW, next.keyPem()), old.vouchFor(its, at, random));
+                its, seals.seal(ClusterTrust.ROW, next.keyPem()), old.crossSign(its, at, random));
     }
 }

@@ -2,9 +2,9 @@ package dev.covey.master.rows;
 
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
@@ -120,13 +120,13 @@ public record ClusterTrust(
     }
 
     /** Returns the trusted CAs, the issuing one first. */
-    public Authorities authorities() {
-        return new Authorities(believed().map(Anchor::read).toList());
+    public TrustBundle authorities() {
+        return new TrustBundle(believed().map(Anchor::read).toList());
     }
 
     /** Returns the trusted and the retired CAs. */
-    public Authorities everBelieved() {
-        return new Authorities(
+    public TrustBundle everBelieved() {
+        return new TrustBundle(
                 Stream.concat(believed().map(Anchor::read), formerly().stream()).toList());
     }
 
@@ -140,11 +140,11 @@ public record ClusterTrust(
     }
 
     private static String text(X509Certificate certificate) {
-        return Base64.getEncoder().encodeToString(Fingerprint.der(certificate));
+        return Base64.getEncoder().encodeToString(X509Fingerprint.der(certificate));
     }
 
     private static X509Certificate read(String certificate) {
-        return Pem.certificate(Base64.getDecoder().decode(certificate));
+        return PemCodec.certificate(Base64.getDecoder().decode(certificate));
     }
 
     /** The change that writes it. */

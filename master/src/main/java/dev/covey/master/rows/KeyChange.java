@@ -4,7 +4,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Row;
 import dev.covey.runtime.store.View;
@@ -33,12 +33,12 @@ public record KeyChange(String next) {
 
     /** Returns whether a key is the node's pinned or pending key. */
     public static boolean fits(View view, Resource<NodeSpec, NodeStatus> node, String pin) {
-        return Digest.same(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
+        return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
     }
 
     /** Returns whether a key is the node's pending key. */
     public static boolean isNext(View view, String node, String pin) {
-        return of(view, node).filter(change -> Digest.same(change.next(), pin)).isPresent();
+        return of(view, node).filter(change -> Sha256Digests.constantTimeEquals(change.next(), pin)).isPresent();
     }
 
     /** The change that writes it. */

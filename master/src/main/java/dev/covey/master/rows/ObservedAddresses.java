@@ -1,7 +1,7 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.View;
@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record ObservedAddresses(List<String> addresses) {
     private static final int MAX_ADDRESSES = 16;
-    private static final Cidr UNIQUE_LOCAL = Cidr.parse("fc00::/7");
+    private static final CidrBlock UNIQUE_LOCAL = CidrBlock.parse("fc00::/7");
 
     /** Returns the key of a node's row. */
     public static String row(String node) {

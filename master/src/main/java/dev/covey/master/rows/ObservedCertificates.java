@@ -1,8 +1,8 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.Row;
@@ -76,9 +76,9 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
                     use,
                     name(certificate.getSubjectX500Principal()),
                     name(certificate.getIssuerX500Principal()),
-                    Fingerprint.of(certificate),
-                    Fingerprint.ofKey(certificate.getPublicKey()),
-                    use == Use.BOUGHT ? from : from.plus(Authority.BACK_DATING),
+                    X509Fingerprint.of(certificate),
+                    X509Fingerprint.ofKey(certificate.getPublicKey()),
+                    use == Use.BOUGHT ? from : from.plus(CertificateAuthority.BACK_DATING),
                     certificate.getNotAfter().toInstant());
         }
     }

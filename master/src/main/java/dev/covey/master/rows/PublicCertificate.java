@@ -3,8 +3,8 @@ package dev.covey.master.rows;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.Change;
 import dev.covey.runtime.store.View;
 import java.security.cert.X509Certificate;
@@ -45,12 +45,12 @@ public record PublicCertificate(
 
     /** The certificate itself. */
     public X509Certificate certificate() {
-        return Pem.certificates(chain).getFirst();
+        return PemCodec.certificates(chain).getFirst();
     }
 
     /** Returns when to renew it, in the second half of its lifetime. */
     public Instant renewal() {
-        return Renewal.at(certificate());
+        return RenewalSchedule.at(certificate());
     }
 
     /** The change that writes it. */

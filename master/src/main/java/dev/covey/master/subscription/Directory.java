@@ -5,8 +5,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.pki.Digest;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.View;
 import java.util.Optional;
@@ -21,13 +21,13 @@ final class Directory {
      * tokens. The user's own hash must match too, so a stale index row grants no access.
      */
     static Optional<Resource<UserSpec, UserStatus>> find(View view, String token) {
-        if (!Tokens.isSubscription(token)) {
+        if (!BearerTokens.isSubscription(token)) {
             return Optional.empty();
         }
-        String hash = Tokens.hash(token);
+        String hash = BearerTokens.hash(token);
         return SecretIndex.SUBSCRIPTION
                 .id(view, hash)
                 .flatMap(id -> new Resources(view).get(Type.USER, id))
-                .filter(user -> Digest.same(user.spec().subscriptionHash(), hash));
+                .filter(user -> Sha256Digests.constantTimeEquals(user.spec().subscriptionHash(), hash));
     }
 }

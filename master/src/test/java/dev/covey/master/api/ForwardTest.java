@@ -13,15 +13,15 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -48,7 +48,7 @@ final class ForwardTest {
 
     private final MemoryCluster cluster = MemoryCluster.of("m1", "m2");
     private final Rig active = elected();
-    private final P256Key standbyKey = P256Key.make();
+    private final P256Key standbyKey = P256Key.generate();
     private final Rig standby =
             new Rig(
                     cluster.store("m2"),
@@ -74,17 +74,17 @@ final class ForwardTest {
         active.close();
     }
 
-    private Authorities authorities() {
-        return Authorities.of(active.keys.authority().certificate());
+    private TrustBundle authorities() {
+        return TrustBundle.of(active.keys.authority().certificate());
     }
 
-    private LiveKeys shown(PeerName name, P256Key key) {
-        CertificateOrder order =
-                new CertificateOrder(
+    private ReloadingKeyManager shown(PeerName name, P256Key key) {
+        CertificateTemplate order =
+                new CertificateTemplate(
                         name, key.publicKey(), Set.of(), Set.of("127.0.0.1"), Duration.ofHours(1));
-        return new LiveKeys(
-                new LiveCredentials(
-                        new Credentials(
+        return new ReloadingKeyManager(
+                new ReloadableCredentials(
+                        new TlsCredentials(
                                 key.privateKey(),
                                 active.keys
                                         .authority()
@@ -95,9 +95,9 @@ final class ForwardTest {
     }
 
     private SSLContext server() {
-        return Tls.context(
-                shown(PeerName.server(Rig.CLUSTER, "m1"), P256Key.make()),
-                new DatedTrust(
+        return TlsContexts.context(
+                shown(PeerName.server(Rig.CLUSTER, "m1"), P256Key.generate()),
+                new HttpsTrustManager(
                         this::authorities,
                         Set.of(PeerName.Kind.NODE),
                         _ -> MemberPolicy.allowed(),
@@ -105,9 +105,9 @@ final class ForwardTest {
     }
 
     private SSLContext client() {
-        return Tls.context(
+        return TlsContexts.context(
                 shown(PeerName.node(Rig.CLUSTER, "m2"), standbyKey),
-                DatedTrust.ofServers(this::authorities, active.time));
+                HttpsTrustManager.ofServers(this::authorities, active.time));
     }
 
     /** Both masters run; the standby finds the active one by its row. */
@@ -118,7 +118,7 @@ final class ForwardTest {
         draft.update(m1, node(port, Seed.pin("m1")));
         draft.create(
                 ResourceMeta.first("m2", "master-2", active.time.instant()),
-                node(9, Fingerprint.ofKey(standbyKey.publicKey())));
+                node(9, X509Fingerprint.ofKey(standbyKey.publicKey())));
         new Seed(active.store).commit(draft);
         return standby.start().root();
     }

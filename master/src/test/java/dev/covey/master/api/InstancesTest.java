@@ -2,7 +2,7 @@ package dev.covey.master.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +19,7 @@ final class InstancesTest {
     private static final String INSTANCES = CLUSTER + "/instances";
     private static final String CONTENT = "a tar file, so to say";
     private static final String DIGEST =
-            HexFormat.of().formatHex(Digest.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
+            HexFormat.of().formatHex(Sha256Digests.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
 
     private final Rig rig = new Rig();
     private final Caller root = rig.start().root();

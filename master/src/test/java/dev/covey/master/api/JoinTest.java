@@ -7,11 +7,11 @@ import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class JoinTest {
     private final Rig rig = new Rig();
     private final Caller nobody = rig.start();
     private final Caller root = nobody.root();
-    private final P256Key key = P256Key.make();
+    private final P256Key key = P256Key.generate();
 
     @AfterEach
     void stop() {
@@ -53,7 +53,7 @@ final class JoinTest {
         body.put("secret", string.secret().text());
         body.put("name", "");
         body.putArray("roles").add(roles);
-        body.put("signingRequest", Base64.getEncoder().encodeToString(SigningRequest.make(with)));
+        body.put("signingRequest", Base64.getEncoder().encodeToString(SigningRequest.create(with)));
         body.putArray("links")
                 .addObject()
                 .put("number", 0)
@@ -77,14 +77,14 @@ final class JoinTest {
         assertThat(papers.path("clusterId").asString()).isEqualTo(Rig.CLUSTER);
         assertThat(papers.has("sealedKeys")).isFalse();
         byte[] leaf = Base64.getDecoder().decode(papers.path("chain").get(0).asString());
-        var certificate = Pem.certificate(leaf);
+        var certificate = PemCodec.certificate(leaf);
         String node = papers.path("nodeId").asString();
         assertThat(PeerName.of(certificate)).contains(PeerName.node(Rig.CLUSTER, node));
         assertThat(certificate.getPublicKey()).isEqualTo(key.publicKey());
         JsonNode joined = root.get("/v1/clusters/self/nodes/" + node).json();
-        assertThat(joined.path("keyPin").asString()).isEqualTo(Fingerprint.ofKey(key.publicKey()));
+        assertThat(joined.path("keyPin").asString()).isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
 
-        ObjectNode again = request(string, P256Key.make(), "192.0.2.10", "worker");
+        ObjectNode again = request(string, P256Key.generate(), "192.0.2.10", "worker");
         Caller.Answer used = nobody.post("/v1/join", Json.text(again));
         assertThat(used.status()).isEqualTo(403);
         assertThat(used.code()).isEqualTo("join_string_used");
@@ -96,7 +96,7 @@ final class JoinTest {
         ObjectNode body = request(string, key, "192.0.2.9", "master");
         JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
         byte[] box = Base64.getDecoder().decode(papers.path("sealedKeys").asString());
-        Authorities known = Authorities.of(rig.keys.authority().certificate());
+        TrustBundle known = TrustBundle.of(rig.keys.authority().certificate());
         assertThat(MasterKeys.unwrap(box, key, known).authority().clusterId())
                 .isEqualTo(Rig.CLUSTER);
     }
@@ -144,7 +144,7 @@ final class JoinTest {
         assertThat(fine.path("faults").isEmpty()).isTrue();
         assertThat(nobody.post("/v1/join", Json.text(good)).status()).isEqualTo(200);
 
-        ObjectNode late = request(string, P256Key.make(), "192.0.2.10", "worker");
+        ObjectNode late = request(string, P256Key.generate(), "192.0.2.10", "worker");
         JsonNode used = nobody.post("/v1/join:check", Json.text(late)).json();
         assertThat(used.path("faults").findValuesAsString("code"))
                 .containsExactly("join_string_used");
@@ -167,7 +167,7 @@ final class JoinTest {
         assertThat(shown.at("/status/usedBy").size()).isEqualTo(1);
         assertThat(root.get("/v1/clusters/self/nodes").json().path("items").size()).isEqualTo(2);
 
-        ObjectNode thief = request(string, P256Key.make(), "192.0.2.9", "worker");
+        ObjectNode thief = request(string, P256Key.generate(), "192.0.2.9", "worker");
         assertThat(nobody.post("/v1/join", Json.text(thief)).code()).isEqualTo("join_string_used");
     }
 
@@ -178,7 +178,7 @@ final class JoinTest {
         List<Integer> all = new ArrayList<>();
         try (Tasks tasks = new Tasks("joiners")) {
             for (int i = 0; i < 12; i++) {
-                String body = Json.text(request(string, P256Key.make(), "192.0.2." + i, "worker"));
+                String body = Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
                 CompletableFuture<Integer> answer = new CompletableFuture<>();
                 tasks.execute(() -> answer.complete(nobody.post("/v1/join", body).status()));
                 answers.add(answer);
@@ -205,7 +205,7 @@ final class JoinTest {
         assertThat(requests(string).size()).isEqualTo(1);
         assertThat(request.path("decision").asString()).isEqualTo("waiting");
         assertThat(request.path("fingerprint").asString())
-                .isEqualTo(Fingerprint.brief(key.pin()))
+                .isEqualTo(X509Fingerprint.brief(key.pin()))
                 .matches("([0-9a-f]{4} ){4}[0-9a-f]{4}");
         assertThat(root.get("/v1/clusters/self/events").text()).contains("join_waiting");
 
@@ -237,7 +237,7 @@ final class JoinTest {
     void whoWaitsHoldsNothingForEverAndNotManyWait() {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true,\"ttlSeconds\":86400}");
         for (int i = 0; i < 16; i++) {
-            ObjectNode one = request(string, P256Key.make(), "192.0.2." + i, "worker");
+            ObjectNode one = request(string, P256Key.generate(), "192.0.2." + i, "worker");
             assertThat(nobody.post("/v1/join", Json.text(one)).code())
                     .isEqualTo("approval_awaited");
         }
@@ -273,7 +273,7 @@ final class JoinTest {
         assertThat(found.findValuesAsString("use")).containsExactly("https", "agents", "raft");
         assertThat(found.findValuesAsString("reached")).containsOnly("silent");
 
-        body.put("secret", JoinSecret.make(Ids.secure()::secret).text());
+        body.put("secret", JoinSecret.generate(Ids.secure()::secret).text());
         assertThat(nobody.post("/v1/join:dial", Json.text(body)).status()).isEqualTo(401);
         JoinString other = invite("{\"role\":\"worker\"}");
         ObjectNode worker = request(other, key, "127.0.0.1", "worker").put("nonce", "A".repeat(43));

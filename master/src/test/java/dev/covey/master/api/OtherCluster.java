@@ -4,8 +4,8 @@ import dev.covey.master.api.door.Forwarder;
 import dev.covey.master.api.server.Bounds;
 import dev.covey.master.fleet.ServerPapers;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.tls.PinnedTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.resource.Seed;
 import dev.covey.runtime.store.memory.MemoryStore;
 import java.net.http.HttpClient;
@@ -32,8 +32,8 @@ final class OtherCluster implements AutoCloseable {
         HttpClient client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(Tls.context(null, new PinnedTrust(papers.digest(), rig.time)))
-                        .sslParameters(Tls.clusterClient())
+                        .sslContext(TlsContexts.context(null, new PinnedTrustManager(papers.digest(), rig.time)))
+                        .sslParameters(TlsContexts.clusterClient())
                         .build();
         return new Caller(client, "https://127.0.0.1:" + port, Map.of()).root();
     }

@@ -22,8 +22,8 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.SealedSecret;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.password.Passwords;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.password.PasswordHasher;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.blob.Blobs;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Decoded;
@@ -63,7 +63,7 @@ public final class Rig implements AutoCloseable {
     /** The password of the administrator {@code anna}. */
     public static final String PASSWORD = "correct horse battery";
 
-    private static final Passwords PASSWORDS = new Passwords(Ids.secure()::secret);
+    private static final PasswordHasher PASSWORDS = new PasswordHasher(Ids.secure()::secret);
     private static final String HASH = PASSWORDS.hash(PASSWORD);
 
     /** The store behind it. */
@@ -118,7 +118,7 @@ public final class Rig implements AutoCloseable {
         this.self = self;
         this.quorum = new LoneQuorum(self);
         this.forwarder = forwarder;
-        this.keys = MasterKeys.make(CLUSTER, time.instant(), ids::secret);
+        this.keys = MasterKeys.generate(CLUSTER, time.instant(), ids::secret);
     }
 
     /** Writes the first rows. */
@@ -181,7 +181,7 @@ public final class Rig implements AutoCloseable {
                         seals(),
                         PASSWORDS,
                         () -> keys,
-                        () -> Authorities.of(keys.authority().certificate()),
+                        () -> TrustBundle.of(keys.authority().certificate()),
                         Rig::masters,
                         () -> "cGlu",
                         new LocalRoot(ROOT, NODE, InetAddress.getLoopbackAddress())),

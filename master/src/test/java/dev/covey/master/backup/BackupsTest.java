@@ -17,7 +17,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
@@ -52,7 +52,7 @@ class BackupsTest {
     @BeforeEach
     void begin() {
         place = disk.resolve("backups");
-        MasterKeys keys = MasterKeys.make(CLUSTER, bench.clock.instant(), IDS::secret);
+        MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
         jobs =
                 new Jobs(
                         List.of(
@@ -71,7 +71,7 @@ class BackupsTest {
     private Archive contents(MasterKeys keys) {
         return new Archive(
                 new Archive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
-                Authorities.of(keys.authority().certificate()),
+                TrustBundle.of(keys.authority().certificate()),
                 keys,
                 bench.store.view().keys());
     }

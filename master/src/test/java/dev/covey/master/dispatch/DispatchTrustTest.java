@@ -7,9 +7,9 @@ import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.ClusterTrust.Anchor;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.master.rows.ObservedCertificates;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.resource.Draft;
@@ -29,7 +29,7 @@ final class DispatchTrustTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private final SeededIds ids = new SeededIds(5);
-    private final Authority authority = Authority.make("c1", NOW, ids::secret);
+    private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, ids::secret);
     private final DispatchBench bench = new DispatchBench();
     private final PlayedAgent agent = bench.agent("w1").register();
 
@@ -47,14 +47,14 @@ final class DispatchTrustTest {
     }
 
     private Held held(String node) {
-        CertificateOrder order =
-                CertificateOrder.node("c1", node, P256Key.make().publicKey(), Set.of(), Set.of());
+        CertificateTemplate order =
+                CertificateTemplate.node("c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
         return Held.newBuilder()
                 .addCertificates(
                         ByteString.copyFrom(
-                                Fingerprint.der(
+                                X509Fingerprint.der(
                                         authority.issue(order, NOW, ids::secret).getFirst())))
-                .addBelieved(Fingerprint.of(authority.certificate()))
+                .addBelieved(X509Fingerprint.of(authority.certificate()))
                 .build();
     }
 

@@ -1,13 +1,13 @@
 package dev.covey.master.fleet;
 
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.PinnedTrust;
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -22,27 +22,27 @@ public record ServerPapers(String cluster, MasterKeys keys, InstantSource time) 
     /** Of a cluster that is just made. */
     public static ServerPapers make(String cluster, InstantSource time) {
         return new ServerPapers(
-                cluster, MasterKeys.make(cluster, time.instant(), Ids.secure()::secret), time);
+                cluster, MasterKeys.generate(cluster, time.instant(), Ids.secure()::secret), time);
     }
 
     /** By which others know the cluster. */
     public String digest() {
-        return Fingerprint.of(keys.authority().certificate());
+        return X509Fingerprint.of(keys.authority().certificate());
     }
 
     /** The server's side; its clients show nothing. */
     public SSLContext tls() {
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                new CertificateOrder(
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server(cluster, "m1"),
                         key.publicKey(),
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofHours(1));
         var chain = keys.authority().issue(order, time.instant(), Ids.secure()::secret);
-        return Tls.context(
-                new LiveKeys(new LiveCredentials(new Credentials(key.privateKey(), chain))),
-                new PinnedTrust("", time));
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
+                new PinnedTrustManager("", time));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.mail;
 
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -47,7 +47,7 @@ public final class PlayedMailServer implements AutoCloseable {
     /** Messages that were taken. */
     public final BlockingQueue<String> taken = new LinkedBlockingQueue<>();
 
-    private final Authority authority;
+    private final CertificateAuthority authority;
     private final SSLContext tls;
     private final ServerSocket door;
     private final Thread host;
@@ -55,10 +55,10 @@ public final class PlayedMailServer implements AutoCloseable {
     /** One with a certificate for an address. */
     public PlayedMailServer(String address) {
         Instant now = Clock.system().instant();
-        authority = Authority.make(CLUSTER, now, Ids.secure()::secret);
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                new CertificateOrder(
+        authority = CertificateAuthority.create(CLUSTER, now, Ids.secure()::secret);
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server(CLUSTER, "mail"),
                         key.publicKey(),
                         Set.of(),

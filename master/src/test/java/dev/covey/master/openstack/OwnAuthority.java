@@ -1,16 +1,16 @@
 package dev.covey.master.openstack;
 
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -27,22 +27,22 @@ record OwnAuthority(String pem, SSLContext server) {
 
     static OwnAuthority make() {
         Clock clock = Clock.system();
-        Authority authority = Authority.make("cloud", clock.instant(), Ids.secure()::secret);
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                new CertificateOrder(
+        CertificateAuthority authority = CertificateAuthority.create("cloud", clock.instant(), Ids.secure()::secret);
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server("cloud", "keystone"),
                         key.publicKey(),
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofDays(1));
         var certificate = authority.issue(order, clock.instant(), Ids.secure()::secret).getFirst();
-        Credentials shown = new Credentials(key.privateKey(), List.of(certificate));
-        Authorities known = new Authorities(List.of(authority.certificate()));
+        TlsCredentials shown = new TlsCredentials(key.privateKey(), List.of(certificate));
+        TrustBundle known = new TrustBundle(List.of(authority.certificate()));
         return new OwnAuthority(
-                Pem.text(List.of(authority.certificate())),
-                Tls.context(
-                        new LiveKeys(new LiveCredentials(shown)),
-                        DatedTrust.ofServers(() -> known, clock)));
+                PemCodec.text(List.of(authority.certificate())),
+                TlsContexts.context(
+                        new ReloadingKeyManager(new ReloadableCredentials(shown)),
+                        HttpsTrustManager.ofServers(() -> known, clock)));
     }
 }

@@ -3,7 +3,7 @@ package dev.covey.master.openstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.LaunchSettings;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.time.FakeClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ final class ServerCpuMonitorTest {
 
     @Test
     void theUserDataNeverChangesBecauseHeatWouldReplaceAllServersAtOnce() {
-        assertThat(Digest.hex(CpuReporter.addTo("#cloud-config\n"))).startsWith("841f87103bb9ca55");
+        assertThat(Sha256Digests.hex(CpuReporter.addTo("#cloud-config\n"))).startsWith("841f87103bb9ca55");
         assertThat(CpuReporter.addTo("{\"ignition\": {}}")).isEqualTo("{\"ignition\": {}}");
         assertThat(CpuReporter.addTo("#".repeat(33_000)))
                 .hasSizeLessThan(LaunchSettings.MAX_USER_DATA);

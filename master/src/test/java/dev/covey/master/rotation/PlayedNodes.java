@@ -16,10 +16,10 @@ import dev.covey.model.AccessRole;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.SeededIds;
@@ -40,7 +40,7 @@ final class PlayedNodes {
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     final SeededIds ids = new SeededIds(3);
-    final Authority founding = Authority.make("c1", NOW, ids::secret);
+    final CertificateAuthority founding = CertificateAuthority.create("c1", NOW, ids::secret);
     private final TreeMap<String, P256Key> keys = new TreeMap<>();
     final List<String> history = new ArrayList<>();
     private final EngineBench bench;
@@ -51,7 +51,7 @@ final class PlayedNodes {
         for (String name : names) {
             bench.seed.node(name, NodeRole.WORKER);
             is(name, NodeStatus.State.READY);
-            keys.put(name, P256Key.make());
+            keys.put(name, P256Key.generate());
             String pin = key(name).pin();
             bench.seed.change(Type.NODE, name, spec -> spec.withKeyPin(pin));
         }
@@ -68,24 +68,24 @@ final class PlayedNodes {
     }
 
     /** The authority that issues now. */
-    Authority issuing() {
+    CertificateAuthority issuing() {
         return ClusterTrust.of(bench.store.view())
                 .filter(trust -> trust.issuing().key().isPresent())
                 .map(
                         trust ->
-                                Authority.restore(
+                                CertificateAuthority.restore(
                                         Seed.open(trust.issuing().key().orElseThrow()),
-                                        Authorities.of(trust.issuing().read()).pem()))
+                                        TrustBundle.of(trust.issuing().read()).pem()))
                 .orElse(founding);
     }
 
     /** Each node does what it is told. */
     void act() {
-        Authorities believed =
+        TrustBundle believed =
                 ClusterTrust.of(bench.store.view())
                         .map(ClusterTrust::authorities)
-                        .orElseGet(() -> Authorities.of(founding.certificate()));
-        String step = believed.certificates().size() + " " + Fingerprint.of(believed.current());
+                        .orElseGet(() -> TrustBundle.of(founding.certificate()));
+        String step = believed.certificates().size() + " " + X509Fingerprint.of(believed.current());
         if (history.isEmpty() || !history.getLast().equals(step)) {
             history.add(step);
         }
@@ -105,7 +105,7 @@ final class PlayedNodes {
 
     private void replaceKey(String node) {
         if (KeyChange.of(bench.store.view(), node).filter(c -> c.next().isEmpty()).isPresent()) {
-            keys.put(node, P256Key.make());
+            keys.put(node, P256Key.generate());
             run(new AcceptKey(node, key(node).pin()));
         }
     }
@@ -115,11 +115,11 @@ final class PlayedNodes {
         return Objects.requireNonNull(keys.get(node));
     }
 
-    private void show(String node, Authorities believed) {
-        CertificateOrder order =
-                CertificateOrder.node("c1", node, key(node).publicKey(), Set.of(), Set.of());
+    private void show(String node, TrustBundle believed) {
+        CertificateTemplate order =
+                CertificateTemplate.node("c1", node, key(node).publicKey(), Set.of(), Set.of());
         Item own = Item.of(issuing().issue(order, NOW, ids::secret).getFirst());
-        List<String> digests = believed.certificates().stream().map(Fingerprint::of).toList();
+        List<String> digests = believed.certificates().stream().map(X509Fingerprint::of).toList();
         Draft draft = new Draft(bench.store.view());
         draft.put(
                 ObservedCertificates.row(node),

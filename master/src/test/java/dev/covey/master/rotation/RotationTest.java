@@ -16,7 +16,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.resource.Seed;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class RotationTest {
                 new AuthorityRotation(
                         ports, new Heirs(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
         Map<String, String> parameters = new TreeMap<>(more);
-        parameters.put(StartRotation.FROM, Fingerprint.of(nodes.issuing().certificate()));
+        parameters.put(StartRotation.FROM, X509Fingerprint.of(nodes.issuing().certificate()));
         bench.seed.create("o", OperationSpec.of(type, "all", "admin:anna", parameters));
         bench.settle();
     }
@@ -110,10 +110,10 @@ final class RotationTest {
 
     @Test
     void both_authorities_are_believed_before_the_new_one_issues_and_after_it_alone() {
-        String old = Fingerprint.of(nodes.founding.certificate());
+        String old = X509Fingerprint.of(nodes.founding.certificate());
         begin(StartRotation.AUTHORITY, Map.of());
         assertThat(run()).contains("create a backup");
-        String now = Fingerprint.of(nodes.issuing().certificate());
+        String now = X509Fingerprint.of(nodes.issuing().certificate());
         assertThat(now).isNotEqualTo(old);
         assertThat(nodes.history).containsExactly("1 " + old, "2 " + old, "2 " + now, "1 " + now);
         assertThat(trust().isSettled()).isTrue();

@@ -5,10 +5,10 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.SealKeys;
-import dev.covey.pki.seal.Sealer;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.seal.SecretSealer;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.time.Clock;
 import java.lang.management.ManagementFactory;
@@ -33,13 +33,13 @@ public final class SubscriptionRate {
 
     private final Village village = new Village();
     private final int users;
-    private final Sealer sealer;
+    private final SecretSealer sealer;
     private final Subscriptions subscriptions;
 
     private SubscriptionRate(int users) {
         this.users = users;
-        Randomness random = Randomness.of(new SecureRandom());
-        this.sealer = new Sealer(SealKeys.make(random), random);
+        RandomSource random = RandomSource.of(new SecureRandom());
+        this.sealer = new SecretSealer(SealKeys.generate(random), random);
         this.subscriptions =
                 new Subscriptions(
                         village.store::view,
@@ -83,7 +83,7 @@ public final class SubscriptionRate {
     private void user(Draft draft, long number) {
         String id = "user-" + number;
         String row = "r/user/" + id;
-        String hash = Tokens.hash(Village.token(number));
+        String hash = BearerTokens.hash(Village.token(number));
         UserSpec spec =
                 new UserSpec(
                         number,

@@ -18,7 +18,7 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.Seed;
@@ -122,7 +122,7 @@ public final class Village {
     /** A user. */
     public Village user(long number, long limit, Optional<Instant> expiresAt, String... routes) {
         String id = "user-" + number;
-        String hash = Tokens.hash(token(number));
+        String hash = BearerTokens.hash(token(number));
         Draft draft = new Draft(store.view());
         draft.create(
                 ResourceMeta.first(id, id, clock.instant()),

@@ -2,7 +2,7 @@ package dev.covey.pki.ca;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.P256;
+import dev.covey.pki.x509.P256Curve;
 import dev.covey.pki.x509.P256Key;
 import java.io.IOException;
 import java.security.interfaces.ECPublicKey;
@@ -23,10 +23,10 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 public record SigningRequest(ECPublicKey key) {
 
     /** Maximum size of a request, in bytes. */
-    public static final int MOST = 4096;
+    public static final int MAX_BYTES = 4096;
 
     /** Creates a DER-encoded request for a key. */
-    public static byte[] make(P256Key key) {
+    public static byte[] create(P256Key key) {
         try {
             var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
             return new JcaPKCS10CertificationRequestBuilder(
@@ -40,12 +40,12 @@ public record SigningRequest(ECPublicKey key) {
 
     /** Reads a request and checks that its sender holds the key. */
     public static SigningRequest read(byte[] der) {
-        if (der.length > MOST) {
-            throw refused("it is longer than " + MOST + " bytes");
+        if (der.length > MAX_BYTES) {
+            throw refused("it is longer than " + MAX_BYTES + " bytes");
         }
         try {
             var request = new PKCS10CertificationRequest(der);
-            ECPublicKey key = P256.read(request.getSubjectPublicKeyInfo().getEncoded());
+            ECPublicKey key = P256Curve.read(request.getSubjectPublicKeyInfo().getEncoded());
             var verifier = new JcaContentVerifierProviderBuilder().build(key);
             if (request.isSignatureValid(verifier)) {
                 return new SigningRequest(key);

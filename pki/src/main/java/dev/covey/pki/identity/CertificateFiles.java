@@ -2,7 +2,7 @@ package dev.covey.pki.identity;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -33,28 +33,28 @@ public final class CertificateFiles {
      *
      * @param certificate the leaf certificate, followed by any intermediates
      */
-    public static Credentials load(Path certificate, Path key) {
+    public static TlsCredentials load(Path certificate, Path key) {
         return read(certificate, text(certificate), key, text(key));
     }
 
     /** Like {@link #load}, but parses PEM strings. */
-    public static Credentials read(String certificate, String key) {
+    public static TlsCredentials read(String certificate, String key) {
         return read("the certificate", certificate, "the key", key);
     }
 
-    private static Credentials read(
+    private static TlsCredentials read(
             Object certificate, String certificateText, Object key, String keyText) {
         List<X509Certificate> chain = chain(certificate, certificateText);
         PrivateKey privateKey = key(key, keyText);
         if (!belongs(privateKey, chain.getFirst().getPublicKey())) {
             throw refused(key, "it is not the key of " + certificate);
         }
-        return new Credentials(privateKey, chain);
+        return new TlsCredentials(privateKey, chain);
     }
 
     private static List<X509Certificate> chain(Object file, String text) {
         try {
-            return Pem.certificates(text);
+            return PemCodec.certificates(text);
         } catch (ProblemException e) {
             throw refused(file, "it contains no readable certificate");
         }
@@ -62,8 +62,8 @@ public final class CertificateFiles {
 
     private static String text(Path file) {
         try (var in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(Pem.MOST + 1);
-            if (content.length <= Pem.MOST) {
+            byte[] content = in.readNBytes(PemCodec.MAX_LENGTH + 1);
+            if (content.length <= PemCodec.MAX_LENGTH) {
                 return new String(content, StandardCharsets.ISO_8859_1);
             }
         } catch (NoSuchFileException e) {

@@ -3,9 +3,9 @@ package dev.covey.pki.identity;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class IdentityDirectory {
 
     /** Opens the directory, creating it if necessary. */
     public IdentityDirectory(Path directory) {
-        SecretFile.ownDirectory(directory);
+        SecretFile.ensurePrivateDirectory(directory);
         key = directory.resolve("node.key");
         nextKey = directory.resolve("node.key.next");
         serverKey = directory.resolve("server.key");
@@ -36,16 +36,16 @@ public final class IdentityDirectory {
 
     /** Returns the node's key, generating and storing it on first use. */
     public P256Key key() {
-        return keptIn(key);
+        return loadOrGenerate(key);
     }
 
     /** Returns the replacement key for a rotation, generating and storing it on first use. */
     public P256Key nextKey() {
-        return keptIn(nextKey);
+        return loadOrGenerate(nextKey);
     }
 
     /** Returns the replacement key, if one exists. */
-    public Optional<P256Key> madeKey() {
+    public Optional<P256Key> pendingKey() {
         return stored(nextKey);
     }
 
@@ -54,14 +54,14 @@ public final class IdentityDirectory {
      * because commands that users paste pin it.
      */
     public P256Key serverKey() {
-        return keptIn(serverKey);
+        return loadOrGenerate(serverKey);
     }
 
-    private static P256Key keptIn(Path file) {
+    private static P256Key loadOrGenerate(Path file) {
         return stored(file)
                 .orElseGet(
                         () -> {
-                            P256Key made = P256Key.make();
+                            P256Key made = P256Key.generate();
                             SecretFile.write(file, made.pem());
                             return made;
                         });
@@ -69,22 +69,22 @@ public final class IdentityDirectory {
 
     /** Returns the identity, or empty if the node is in no cluster. Throws if it is corrupt. */
     public Optional<NodeIdentity> load() {
-        Optional<String> chain = SecretFile.readText(certificate, Pem.MOST);
+        Optional<String> chain = SecretFile.readText(certificate, PemCodec.MAX_LENGTH);
         if (chain.isEmpty()) {
             return Optional.empty();
         }
-        succeed(Pem.certificates(chain.get()).getFirst());
+        promoteNextKey(PemCodec.certificates(chain.get()).getFirst());
         return Optional.of(
                 new NodeIdentity(
                         stored(key).orElseThrow(() -> missing(key)),
-                        Pem.certificates(chain.get()),
-                        Authorities.parse(
-                                SecretFile.readText(authorities, Pem.MOST)
+                        PemCodec.certificates(chain.get()),
+                        TrustBundle.parse(
+                                SecretFile.readText(authorities, PemCodec.MAX_LENGTH)
                                         .orElseThrow(() -> missing(authorities)))));
     }
 
     /** Promotes the replacement key once the certificate matches it. */
-    private void succeed(X509Certificate certificate) {
+    private void promoteNextKey(X509Certificate certificate) {
         stored(nextKey)
                 .filter(next -> next.publicKey().equals(certificate.getPublicKey()))
                 .ifPresent(
@@ -97,14 +97,14 @@ public final class IdentityDirectory {
     /** Stores the identity after joining or a renewal, which may be for the next key. */
     public void store(NodeIdentity identity) {
         String pin = identity.key().pin();
-        if (!pin.equals(key().pin()) && madeKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
+        if (!pin.equals(key().pin()) && pendingKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
             throw new IllegalArgumentException("the identity is for another key");
         }
         // Trust both the old and the new CA while the certificate is replaced, so that it still
         // verifies after a crash between these steps.
         SecretFile.write(authorities, withOld(identity.authorities()).pem());
-        SecretFile.write(certificate, Pem.text(identity.chain()));
-        succeed(identity.certificate());
+        SecretFile.write(certificate, PemCodec.text(identity.chain()));
+        promoteNextKey(identity.certificate());
         SecretFile.write(authorities, identity.authorities().pem());
     }
 
@@ -117,14 +117,14 @@ public final class IdentityDirectory {
         SecretFile.delete(authorities);
     }
 
-    private Authorities withOld(Authorities next) {
+    private TrustBundle withOld(TrustBundle next) {
         Optional<X509Certificate> signer =
                 load().flatMap(old -> old.authorities().signerOf(old.certificate()));
         return signer.map(next::with).orElse(next);
     }
 
     private static Optional<P256Key> stored(Path file) {
-        return SecretFile.readText(file, Pem.MOST).map(P256Key::readPem);
+        return SecretFile.readText(file, PemCodec.MAX_LENGTH).map(P256Key::readPem);
     }
 
     private static ProblemException missing(Path file) {

@@ -2,13 +2,13 @@ package dev.covey.pki.identity;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.ca.Authority;
+import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.wrap.KeyWrap;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class MasterKeyFiles {
 
     /** Opens the directory, creating it if necessary. */
     public MasterKeyFiles(Path directory) {
-        SecretFile.ownDirectory(directory);
+        SecretFile.ensurePrivateDirectory(directory);
         authority = directory.resolve("ca.key");
         seal = directory.resolve("seal.key");
     }
@@ -42,7 +42,7 @@ public final class MasterKeyFiles {
     }
 
     /** Loads the keys with a single node key; see {@link #load(List, Authorities)}. */
-    public Optional<MasterKeys> load(P256Key node, Authorities known) {
+    public Optional<MasterKeys> load(P256Key node, TrustBundle known) {
         return load(List.of(node), known);
     }
 
@@ -53,7 +53,7 @@ public final class MasterKeyFiles {
      *     to either
      * @param known must contain the CA certificate
      */
-    public Optional<MasterKeys> load(List<P256Key> node, Authorities known) {
+    public Optional<MasterKeys> load(List<P256Key> node, TrustBundle known) {
         Optional<byte[]> authorityBox = read(authority);
         Optional<byte[]> sealBox = read(seal);
         if (authorityBox.isEmpty()) {
@@ -70,7 +70,7 @@ public final class MasterKeyFiles {
                                         SEAL_PURPOSE));
         return Optional.of(
                 new MasterKeys(
-                        opened(node, key -> Authority.unwrap(authorityBox.get(), key, known)),
+                        opened(node, key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
                         SealKeys.parse(new String(sealKeys, StandardCharsets.UTF_8))));
     }
 
@@ -92,15 +92,15 @@ public final class MasterKeyFiles {
     }
 
     private static void write(Path file, byte[] box) {
-        SecretFile.write(file, Pem.text(LABEL, box));
+        SecretFile.write(file, PemCodec.text(LABEL, box));
     }
 
     private static Optional<byte[]> read(Path file) {
-        return SecretFile.readText(file, Pem.MOST).map(text -> only(file, text));
+        return SecretFile.readText(file, PemCodec.MAX_LENGTH).map(text -> only(file, text));
     }
 
     private static byte[] only(Path file, String text) {
-        List<byte[]> blocks = Pem.blocks(text, LABEL);
+        List<byte[]> blocks = PemCodec.blocks(text, LABEL);
         if (blocks.size() != 1) {
             throw unreadable(file);
         }

@@ -1,10 +1,10 @@
 package dev.covey.pki.identity;
 
-import dev.covey.pki.Randomness;
-import dev.covey.pki.ca.Authority;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.wrap.KeyWrap;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import java.nio.charset.StandardCharsets;
 import java.security.interfaces.ECPublicKey;
@@ -14,13 +14,13 @@ import java.time.Instant;
  * The secrets that only masters hold: the CA and the sealing keys. They are transferred only
  * encrypted to another master's key.
  */
-public record MasterKeys(Authority authority, SealKeys sealKeys) {
+public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
     private static final String PURPOSE = "master keys";
 
     /** Generates the keys of a new cluster. */
-    public static MasterKeys make(String clusterId, Instant now, Randomness random) {
-        return new MasterKeys(Authority.make(clusterId, now, random), SealKeys.make(random));
+    public static MasterKeys generate(String clusterId, Instant now, RandomSource random) {
+        return new MasterKeys(CertificateAuthority.create(clusterId, now, random), SealKeys.generate(random));
     }
 
     /** Returns the keys, encrypted to a node's public key. */
@@ -29,7 +29,7 @@ public record MasterKeys(Authority authority, SealKeys sealKeys) {
     }
 
     /** Decrypts the output of {@link #wrapFor}; the CA must be in the trust bundle. */
-    public static MasterKeys unwrap(byte[] box, P256Key node, Authorities known) {
+    public static MasterKeys unwrap(byte[] box, P256Key node, TrustBundle known) {
         String text = new String(KeyWrap.unwrap(box, node, PURPOSE), StandardCharsets.UTF_8);
         return parse(text, known);
     }
@@ -40,7 +40,7 @@ public record MasterKeys(Authority authority, SealKeys sealKeys) {
     }
 
     /** Parses the output of {@link #pem}; the CA must be in the trust bundle. */
-    public static MasterKeys parse(String text, Authorities known) {
-        return new MasterKeys(Authority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
+    public static MasterKeys parse(String text, TrustBundle known) {
+        return new MasterKeys(CertificateAuthority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
     }
 }

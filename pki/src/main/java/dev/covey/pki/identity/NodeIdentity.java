@@ -2,7 +2,7 @@ package dev.covey.pki.identity;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import java.security.cert.X509Certificate;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param chain the node's certificate, then its CA's
  * @param authorities the CAs that the node trusts
  */
-public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities authorities) {
+public record NodeIdentity(P256Key key, List<X509Certificate> chain, TrustBundle authorities) {
 
     public NodeIdentity {
         chain = List.copyOf(chain);
@@ -40,18 +40,18 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities
     }
 
     /** Returns the credentials to present in TLS. */
-    public Credentials credentials() {
-        return new Credentials(key.privateKey(), chain);
+    public TlsCredentials credentials() {
+        return new TlsCredentials(key.privateKey(), chain);
     }
 
     /** Returns a copy with a renewed certificate or a new trust bundle. */
-    public NodeIdentity renewed(List<X509Certificate> newChain, Authorities newAuthorities) {
+    public NodeIdentity renewed(List<X509Certificate> newChain, TrustBundle newAuthorities) {
         return renewed(key, newChain, newAuthorities);
     }
 
     /** Returns a copy with a new key and its certificate. */
     public NodeIdentity renewed(
-            P256Key newKey, List<X509Certificate> newChain, Authorities newAuthorities) {
+            P256Key newKey, List<X509Certificate> newChain, TrustBundle newAuthorities) {
         NodeIdentity next = new NodeIdentity(newKey, newChain, newAuthorities);
         if (!next.nodeId().equals(nodeId()) || !next.clusterId().equals(clusterId())) {
             throw mismatch("the renewed certificate belongs to another node");
@@ -60,12 +60,12 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, Authorities
     }
 
     private static PeerName name(
-            P256Key key, List<X509Certificate> chain, Authorities authorities) {
+            P256Key key, List<X509Certificate> chain, TrustBundle bundle) {
         if (chain.isEmpty() || !chain.getFirst().getPublicKey().equals(key.publicKey())) {
             throw mismatch("the certificate is for another key");
         }
         X509Certificate own = chain.getFirst();
-        if (authorities.signerOf(own).isEmpty()) {
+        if (bundle.signerOf(own).isEmpty()) {
             throw mismatch("the certificate is from a CA that this node does not trust");
         }
         return PeerName.of(own)

@@ -2,7 +2,7 @@ package dev.covey.pki.join;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,7 +32,7 @@ public final class DialProof {
     }
 
     /** A new nonce. */
-    public static DialProof make(Randomness random) {
+    public static DialProof generate(RandomSource random) {
         return new DialProof(random.bytes(BYTES));
     }
 
@@ -67,7 +67,7 @@ public final class DialProof {
      *
      * @param challenge {@value #BYTES} bytes, never used before
      */
-    public boolean demand(InputStream in, OutputStream out, byte[] challenge) throws IOException {
+    public boolean verifyPeer(InputStream in, OutputStream out, byte[] challenge) throws IOException {
         out.write(challenge);
         out.flush();
         return MessageDigest.isEqual(in.readNBytes(BYTES), mac(challenge));

@@ -38,7 +38,7 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
         if (status.usedBy().size() >= spec.uses()) {
             throw refused("join_string_used", "it is used up (limit: %d)".formatted(spec.uses()));
         }
-        if (!spec.cidr().isEmpty() && !Cidr.parse(spec.cidr()).contains(from)) {
+        if (!spec.cidr().isEmpty() && !CidrBlock.parse(spec.cidr()).contains(from)) {
             throw refused(
                     "join_string_address",
                     "it is for machines in %s and this one comes from %s"

@@ -2,8 +2,8 @@ package dev.covey.pki.join;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Digest;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.RandomSource;
 import java.util.Base64;
 
 /**
@@ -22,7 +22,7 @@ public final class JoinSecret {
     }
 
     /** A new secret. */
-    public static JoinSecret make(Randomness random) {
+    public static JoinSecret generate(RandomSource random) {
         return new JoinSecret(random.bytes(BYTES));
     }
 
@@ -53,12 +53,12 @@ public final class JoinSecret {
 
     /** Returns the hash that masters store: SHA-256, 64 hexadecimal digits. */
     public String hash() {
-        return Digest.hex(bytes);
+        return Sha256Digests.hex(bytes);
     }
 
     /** Compares this secret with a stored hash in constant time. */
     public boolean matches(String storedHash) {
-        return Digest.same(hash(), storedHash);
+        return Sha256Digests.constantTimeEquals(hash(), storedHash);
     }
 
     private static ProblemException malformed() {

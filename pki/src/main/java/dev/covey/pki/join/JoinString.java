@@ -28,11 +28,11 @@ public record JoinString(
         Instant expiresAt) {
 
     /** Maximum number of master addresses in a join string. */
-    public static final int MOST_MASTERS = 16;
+    public static final int MAX_MASTERS = 16;
 
     public JoinString {
         masters = List.copyOf(masters);
-        FieldChecks.range("masters", masters.size(), 1, MOST_MASTERS);
+        FieldChecks.range("masters", masters.size(), 1, MAX_MASTERS);
         FieldChecks.that(
                 authorityDigest.matches("[0-9a-f]{64}"),
                 "authorityDigest",
@@ -46,7 +46,7 @@ public record JoinString(
 
     /** Returns the text form. It contains the secret, so show it only once, to the requester. */
     public String text() {
-        return JoinStringText.write(this);
+        return JoinStringCodec.write(this);
     }
 
     /**
@@ -55,6 +55,6 @@ public record JoinString(
      * {@code join_string_damaged}.
      */
     public static JoinString parse(String text) {
-        return JoinStringText.read(text);
+        return JoinStringCodec.read(text);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.pki.keys;
 
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -25,7 +25,7 @@ public record RealityKeys(String privateKey, String publicKey) {
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
 
     /** A fresh key. */
-    public static RealityKeys make(Randomness random) {
+    public static RealityKeys generate(RandomSource random) {
         byte[] scalar = random.bytes(BYTES);
         // Clamp the scalar (RFC 7748 5), as VPN cores expect.
         scalar[0] &= (byte) 248;
@@ -42,7 +42,7 @@ public record RealityKeys(String privateKey, String publicKey) {
     }
 
     /** A Reality short id: 8 random bytes in hexadecimal. */
-    public static String shortId(Randomness random) {
+    public static String shortId(RandomSource random) {
         return HexFormat.of().formatHex(random.bytes(8));
     }
 

@@ -67,7 +67,7 @@ public final class PassphraseInput extends InputStream {
         ahead = locked.length < LOCKED ? new byte[0] : in.readNBytes(LOCKED);
         over = ahead.length == 0;
         try {
-            plain = key.unlock(number++, over, locked);
+            plain = key.decrypt(number++, over, locked);
             read = 0;
         } catch (GeneralSecurityException e) {
             throw new IOException("it is damaged or cut short", e);

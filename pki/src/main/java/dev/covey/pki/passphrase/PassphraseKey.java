@@ -2,7 +2,7 @@ package dev.covey.pki.passphrase;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -35,8 +35,8 @@ final class PassphraseKey {
 
     private static final int MEMORY_KIB = 32 * 1024;
     private static final int PASSES = 4;
-    private static final int MOST_MEMORY_KIB = 256 * 1024;
-    private static final int MOST_PASSES = 16;
+    private static final int MAX_MEMORY_KIB = 256 * 1024;
+    private static final int MAX_PASSES = 16;
     private static final int SALT = 16;
     private static final int KEY = 32;
     private static final int CHECK = 16;
@@ -50,7 +50,7 @@ final class PassphraseKey {
     }
 
     /** A key for a new file. */
-    static PassphraseKey make(String passphrase, Randomness random) {
+    static PassphraseKey generate(String passphrase, RandomSource random) {
         byte[] salt = random.bytes(SALT);
         byte[] made = derive(passphrase, salt, MEMORY_KIB, PASSES);
         byte[] head =
@@ -74,7 +74,7 @@ final class PassphraseKey {
         in.get(check);
         // Limit the time and memory that an untrusted file can consume.
         boolean bearable =
-                memory >= 8 && memory <= MOST_MEMORY_KIB && passes >= 1 && passes <= MOST_PASSES;
+                memory >= 8 && memory <= MAX_MEMORY_KIB && passes >= 1 && passes <= MAX_PASSES;
         if (bearable) {
             byte[] made = derive(passphrase, salt, memory, passes);
             if (MessageDigest.isEqual(check, Arrays.copyOfRange(made, KEY, KEY + CHECK))) {
@@ -94,7 +94,7 @@ final class PassphraseKey {
     }
 
     /** Encrypts one chunk. */
-    byte[] lock(long number, boolean last, byte[] plain, int length) {
+    byte[] encrypt(long number, boolean last, byte[] plain, int length) {
         try {
             return cipher(Cipher.ENCRYPT_MODE, number, last).doFinal(plain, 0, length);
         } catch (GeneralSecurityException e) {
@@ -107,7 +107,7 @@ final class PassphraseKey {
      *
      * @throws GeneralSecurityException if the chunk was modified or moved
      */
-    byte[] unlock(long number, boolean last, byte[] locked) throws GeneralSecurityException {
+    byte[] decrypt(long number, boolean last, byte[] locked) throws GeneralSecurityException {
         return cipher(Cipher.DECRYPT_MODE, number, last).doFinal(locked);
     }
 

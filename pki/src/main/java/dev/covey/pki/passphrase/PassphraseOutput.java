@@ -1,6 +1,6 @@
 package dev.covey.pki.passphrase;
 
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -17,10 +17,10 @@ public final class PassphraseOutput extends OutputStream {
     private long number;
 
     /** Writes the file header. The caller closes the underlying stream. */
-    public PassphraseOutput(OutputStream out, String passphrase, Randomness random)
+    public PassphraseOutput(OutputStream out, String passphrase, RandomSource random)
             throws IOException {
         this.out = out;
-        this.key = PassphraseKey.make(passphrase, random);
+        this.key = PassphraseKey.generate(passphrase, random);
         out.write(key.head());
     }
 
@@ -50,7 +50,7 @@ public final class PassphraseOutput extends OutputStream {
     }
 
     private void pass(boolean last) throws IOException {
-        out.write(key.lock(number++, last, chunk, filled));
+        out.write(key.encrypt(number++, last, chunk, filled));
         filled = 0;
     }
 }

@@ -28,7 +28,7 @@ record PhcString(Cost cost, String salt, String hash) {
         /** OWASP's first recommendation for Argon2id. */
         static final Cost CURRENT = new Cost(19 * 1024, 2, 1);
 
-        boolean bearable() {
+        boolean isWithinLimits() {
             return memoryKib >= 8 * lanes
                     && memoryKib <= 64 * 1024
                     && passes >= 1
@@ -49,7 +49,7 @@ record PhcString(Cost cost, String salt, String hash) {
             throw unreadable();
         }
         var cost = new Cost(number(match, 1), number(match, 2), number(match, 3));
-        if (!cost.bearable()) {
+        if (!cost.isWithinLimits()) {
             throw unreadable();
         }
         var read = new PhcString(cost, match.group(4), match.group(5));

@@ -2,8 +2,8 @@ package dev.covey.pki.seal;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Randomness;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.x509.PemCodec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,11 +21,11 @@ import javax.crypto.spec.SecretKeySpec;
 public record SealKeys(List<SealKey> keys) {
 
     private static final String LABEL = "COVEY SEAL KEY";
-    private static final int MOST = 16;
+    private static final int MAX_KEYS = 16;
 
     public SealKeys {
         keys = List.copyOf(keys);
-        if (keys.isEmpty() || keys.size() > MOST || distinctIds(keys) < keys.size()) {
+        if (keys.isEmpty() || keys.size() > MAX_KEYS || distinctIds(keys) < keys.size()) {
             throw unreadable();
         }
     }
@@ -45,7 +45,7 @@ public record SealKeys(List<SealKey> keys) {
         }
 
         /** A fresh key. */
-        static SealKey make(Randomness random) {
+        static SealKey generate(RandomSource random) {
             return of(HexFormat.of().formatHex(random.bytes(ID_BYTES)), random.bytes(KEY_BYTES));
         }
 
@@ -56,13 +56,13 @@ public record SealKeys(List<SealKey> keys) {
     }
 
     /** The first key of a cluster. */
-    public static SealKeys make(Randomness random) {
-        return new SealKeys(List.of(SealKey.make(random)));
+    public static SealKeys generate(RandomSource random) {
+        return new SealKeys(List.of(SealKey.generate(random)));
     }
 
     /** Returns a copy with a new key in front, which seals all new secrets. */
-    public SealKeys rotated(Randomness random) {
-        return new SealKeys(Stream.concat(Stream.of(SealKey.make(random)), keys.stream()).toList());
+    public SealKeys rotated(RandomSource random) {
+        return new SealKeys(Stream.concat(Stream.of(SealKey.generate(random)), keys.stream()).toList());
     }
 
     /** The newest key alone, when nothing is sealed with the older ones any more. */
@@ -87,14 +87,14 @@ public record SealKeys(List<SealKey> keys) {
 
     /** Reads what {@link #pem} wrote; other blocks in the text are skipped. */
     public static SealKeys parse(String pem) {
-        return new SealKeys(Pem.blocks(pem, LABEL).stream().map(SealKeys::key).toList());
+        return new SealKeys(PemCodec.blocks(pem, LABEL).stream().map(SealKeys::key).toList());
     }
 
     private static String block(SealKey key) {
         byte[] content = Arrays.copyOf(HexFormat.of().parseHex(key.id()), 36);
         System.arraycopy(
                 key.secret().getEncoded(), 0, content, SealKey.ID_BYTES, SealKey.KEY_BYTES);
-        return Pem.text(LABEL, content);
+        return PemCodec.text(LABEL, content);
     }
 
     private static SealKey key(byte[] content) {

@@ -89,7 +89,7 @@ public final class SecretFile {
      * Creates the directory and its parents with mode 0700, or restricts an existing one to that
      * mode.
      */
-    public static void ownDirectory(Path directory) {
+    public static void ensurePrivateDirectory(Path directory) {
         try {
             if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createDirectories(

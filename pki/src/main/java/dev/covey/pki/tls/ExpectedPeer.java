@@ -11,7 +11,7 @@ public interface ExpectedPeer {
      *
      * @param dialled the host name that the client passed to TLS, if any
      */
-    boolean is(Peer peer, @Nullable String dialled);
+    boolean is(PeerIdentity peer, @Nullable String dialled);
 
     /** Any peer that the policy lets in. */
     static ExpectedPeer any() {

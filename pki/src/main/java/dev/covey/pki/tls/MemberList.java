@@ -1,6 +1,6 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public record MemberList(Map<String, String> pins, Set<String> removed) implemen
     }
 
     @Override
-    public Verdict judge(Peer peer) {
+    public Verdict evaluate(PeerIdentity peer) {
         String id = peer.name().id();
         if (removed.contains(id)) {
             return MemberPolicy.denied("node " + id + " was removed from the cluster");
@@ -29,7 +29,7 @@ public record MemberList(Map<String, String> pins, Set<String> removed) implemen
         if (pin == null) {
             return MemberPolicy.denied("node " + id + " is not a member");
         }
-        return Digest.same(pin, peer.keyPin())
+        return Sha256Digests.constantTimeEquals(pin, peer.keyPin())
                 ? MemberPolicy.allowed()
                 : MemberPolicy.denied("node " + id + " has a different key than it joined with");
     }

@@ -8,13 +8,13 @@ package dev.covey.pki.tls;
 public interface MemberPolicy {
 
     /** Decides whether to admit a peer whose certificate has been verified. */
-    Verdict judge(Peer peer);
+    Verdict evaluate(PeerIdentity peer);
 
     /**
      * Returns whether the peer's key is pinned for its node. If so, a certificate from a retired CA
      * is accepted: the node was offline during the rotation.
      */
-    default boolean pins(Peer peer) {
+    default boolean pins(PeerIdentity peer) {
         return false;
     }
 

@@ -7,7 +7,7 @@ package dev.covey.pki.tls;
 public interface TrustEvents {
 
     /** Called when a member is admitted with a certificate that is expired or not yet valid. */
-    void outOfDate(Peer peer);
+    void outOfDate(PeerIdentity peer);
 
     /**
      * Called when a peer is rejected.
@@ -20,7 +20,7 @@ public interface TrustEvents {
     static TrustEvents none() {
         return new TrustEvents() {
             @Override
-            public void outOfDate(Peer peer) {}
+            public void outOfDate(PeerIdentity peer) {}
 
             @Override
             public void refused(String why) {}

@@ -2,7 +2,7 @@ package dev.covey.pki.wrap;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.P256;
+import dev.covey.pki.x509.P256Curve;
 import dev.covey.pki.x509.P256Key;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +25,10 @@ import javax.crypto.spec.HKDFParameterSpec;
 public final class KeyWrap {
 
     /** Largest secret that is wrapped, in bytes. */
-    public static final int MOST = 64 * 1024;
+    public static final int MAX_BYTES = 64 * 1024;
 
     private static final byte VERSION = 1;
-    private static final int HEAD_BYTES = 1 + P256.POINT_BYTES;
+    private static final int HEAD_BYTES = 1 + P256Curve.POINT_BYTES;
     private static final int TAG_BYTES = 16;
 
     private KeyWrap() {}
@@ -39,11 +39,11 @@ public final class KeyWrap {
      * @param purpose what the secret is; unwrapping must name the same
      */
     public static byte[] wrap(byte[] secret, ECPublicKey recipient, String purpose) {
-        if (secret.length > MOST) {
-            throw new IllegalArgumentException("more than " + MOST + " bytes to wrap");
+        if (secret.length > MAX_BYTES) {
+            throw new IllegalArgumentException("more than " + MAX_BYTES + " bytes to wrap");
         }
-        P256Key ephemeral = P256Key.make();
-        byte[] point = P256.point(ephemeral.publicKey());
+        P256Key ephemeral = P256Key.generate();
+        byte[] point = P256Curve.point(ephemeral.publicKey());
         try {
             byte[] context = context(point, recipient, purpose);
             SecretKey key = agree(ephemeral.privateKey(), recipient, context);
@@ -63,15 +63,15 @@ public final class KeyWrap {
      */
     public static byte[] unwrap(byte[] box, P256Key recipient, String purpose) {
         if (box.length < HEAD_BYTES + TAG_BYTES
-                || box.length > HEAD_BYTES + TAG_BYTES + MOST
+                || box.length > HEAD_BYTES + TAG_BYTES + MAX_BYTES
                 || box[0] != VERSION) {
             throw refused(purpose);
         }
-        byte[] point = new byte[P256.POINT_BYTES];
-        ByteBuffer.wrap(box, 1, P256.POINT_BYTES).get(point);
+        byte[] point = new byte[P256Curve.POINT_BYTES];
+        ByteBuffer.wrap(box, 1, P256Curve.POINT_BYTES).get(point);
         try {
             byte[] context = context(point, recipient.publicKey(), purpose);
-            SecretKey key = agree(recipient.privateKey(), P256.key(point), context);
+            SecretKey key = agree(recipient.privateKey(), P256Curve.key(point), context);
             return cipher(Cipher.DECRYPT_MODE, key, context)
                     .doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
         } catch (GeneralSecurityException | ProblemException e) {
@@ -82,7 +82,7 @@ public final class KeyWrap {
     private static byte[] context(byte[] ephemeral, ECPublicKey recipient, String purpose) {
         byte[] head = "covey wrap 1\0".getBytes(StandardCharsets.UTF_8);
         byte[] tail = purpose.getBytes(StandardCharsets.UTF_8);
-        byte[] point = P256.point(recipient);
+        byte[] point = P256Curve.point(recipient);
         return ByteBuffer.allocate(head.length + ephemeral.length + point.length + tail.length)
                 .put(head)
                 .put(ephemeral)

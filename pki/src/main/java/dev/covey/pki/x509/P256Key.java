@@ -22,10 +22,10 @@ import java.util.List;
 public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
 
     /** A fresh key. */
-    public static P256Key make() {
+    public static P256Key generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec(P256.NAME));
+            generator.initialize(new ECGenParameterSpec(P256Curve.NAME));
             KeyPair pair = generator.generateKeyPair();
             return new P256Key((ECPrivateKey) pair.getPrivate(), (ECPublicKey) pair.getPublic());
         } catch (GeneralSecurityException e) {
@@ -37,8 +37,8 @@ public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
     public static P256Key read(byte[] pkcs8) {
         try {
             var key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-            if (key instanceof ECPrivateKey ec && P256.is(ec) && inRange(ec.getS())) {
-                return new P256Key(ec, P256.publicOf(ec.getS()));
+            if (key instanceof ECPrivateKey ec && P256Curve.is(ec) && inRange(ec.getS())) {
+                return new P256Key(ec, P256Curve.publicOf(ec.getS()));
             }
             throw unreadable();
         } catch (GeneralSecurityException e) {
@@ -48,7 +48,7 @@ public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
 
     /** Reads the first {@code PRIVATE KEY} block of a PEM text. */
     public static P256Key readPem(String pem) {
-        List<byte[]> blocks = Pem.blocks(pem, Pem.PRIVATE_KEY);
+        List<byte[]> blocks = PemCodec.blocks(pem, PemCodec.PRIVATE_KEY);
         if (blocks.isEmpty()) {
             throw unreadable();
         }
@@ -62,16 +62,16 @@ public record P256Key(ECPrivateKey privateKey, ECPublicKey publicKey) {
 
     /** The private key as a PEM text, for a file of mode 0600. */
     public String pem() {
-        return Pem.text(Pem.PRIVATE_KEY, encoded());
+        return PemCodec.text(PemCodec.PRIVATE_KEY, encoded());
     }
 
     /** Returns the key pin: SHA-256 of the public key, 64 hexadecimal digits. */
     public String pin() {
-        return Fingerprint.ofKey(publicKey);
+        return X509Fingerprint.ofKey(publicKey);
     }
 
     private static boolean inRange(BigInteger s) {
-        return s.signum() > 0 && s.compareTo(P256.order()) < 0;
+        return s.signum() > 0 && s.compareTo(P256Curve.order()) < 0;
     }
 
     private static ProblemException unreadable() {

@@ -3,7 +3,7 @@ package dev.covey.pki.ca;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.x509.P256Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class SigningRequestTest {
 
-    private final P256Key key = P256Key.make();
-    private final byte[] good = SigningRequest.make(key);
+    private final P256Key key = P256Key.generate();
+    private final byte[] good = SigningRequest.create(key);
 
     @Test
     void aRequestCarriesTheKeyOfItsSender() {
@@ -29,10 +29,10 @@ class SigningRequestTest {
         var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key.privateKey());
         byte[] stolen =
                 new JcaPKCS10CertificationRequestBuilder(
-                                new X500Principal("CN=x"), P256Key.make().publicKey())
+                                new X500Principal("CN=x"), P256Key.generate().publicKey())
                         .build(signer)
                         .getEncoded();
-        assertThat(Refusals.code(() -> SigningRequest.read(stolen)))
+        assertThat(ProblemAssertions.code(() -> SigningRequest.read(stolen)))
                 .isEqualTo("bad_signing_request");
     }
 
@@ -44,7 +44,7 @@ class SigningRequestTest {
                 new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), rsa.getPublic())
                         .build(signer)
                         .getEncoded();
-        assertThat(Refusals.code(() -> SigningRequest.read(request))).isEqualTo("bad_public_key");
+        assertThat(ProblemAssertions.code(() -> SigningRequest.read(request))).isEqualTo("bad_public_key");
     }
 
     @Test
@@ -65,12 +65,12 @@ class SigningRequestTest {
 
     @Test
     void deepAndLongRequestsAreRefused() {
-        byte[] deep = new byte[SigningRequest.MOST];
+        byte[] deep = new byte[SigningRequest.MAX_BYTES];
         for (int i = 0; i < deep.length; i++) {
             deep[i] = (byte) (i % 2 == 0 ? 0x30 : 0x80);
         }
         assertRefused(deep);
-        assertRefused(new byte[SigningRequest.MOST + 1]);
+        assertRefused(new byte[SigningRequest.MAX_BYTES + 1]);
         assertRefused(new byte[0]);
     }
 

@@ -3,11 +3,11 @@ package dev.covey.pki.identity;
 import static dev.covey.pki.TestTrust.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Elsewhere;
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ExternalCertificates;
+import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.TestTrust;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -37,9 +37,9 @@ class CertificateFilesTest {
     @Test
     void anRsaCertificateWithAPkcs1OrPkcs8KeyIsRead() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        X509Certificate own = Elsewhere.certificate(pair);
-        Files.writeString(certificate, Pem.text(List.of(own)));
-        Files.writeString(key, Pem.text(Pem.PRIVATE_KEY, pair.getPrivate().getEncoded()));
+        X509Certificate own = ExternalCertificates.certificate(pair);
+        Files.writeString(certificate, PemCodec.text(List.of(own)));
+        Files.writeString(key, PemCodec.text(PemCodec.PRIVATE_KEY, pair.getPrivate().getEncoded()));
         assertThat(CertificateFiles.load(certificate, key).certificate()).isEqualTo(own);
         StringWriter pkcs1 = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(pkcs1)) {
@@ -52,9 +52,9 @@ class CertificateFilesTest {
 
     @Test
     void anEllipticKeyIsRead() throws IOException {
-        P256Key own = P256Key.make();
+        P256Key own = P256Key.generate();
         var node = TestTrust.cluster("c1").node("n1", own, NOW);
-        Files.writeString(certificate, Pem.text(node.chain()));
+        Files.writeString(certificate, PemCodec.text(node.chain()));
         Files.writeString(key, own.pem());
         assertThat(CertificateFiles.load(certificate, key).chain()).isEqualTo(node.chain());
     }
@@ -62,19 +62,19 @@ class CertificateFilesTest {
     @Test
     void filesThatDoNotBelongTogetherOrCannotBeReadAreRefused() throws IOException {
         var node = TestTrust.cluster("c1").node("n1");
-        assertThat(Refusals.of(() -> CertificateFiles.load(certificate, key)).message())
+        assertThat(ProblemAssertions.of(() -> CertificateFiles.load(certificate, key)).message())
                 .contains("site.crt");
-        Files.writeString(certificate, Pem.text(node.chain()));
+        Files.writeString(certificate, PemCodec.text(node.chain()));
         for (String bad :
                 List.of(
                         "",
                         "nothing",
-                        P256Key.make().pem(),
+                        P256Key.generate().pem(),
                         node.key().pem().replace("M", "A"),
-                        Pem.text("ENCRYPTED PRIVATE KEY", new byte[] {0x30, 0}),
-                        "x".repeat(Pem.MOST + 1))) {
+                        PemCodec.text("ENCRYPTED PRIVATE KEY", new byte[] {0x30, 0}),
+                        "x".repeat(PemCodec.MAX_LENGTH + 1))) {
             Files.writeString(key, bad);
-            var problem = Refusals.of(() -> CertificateFiles.load(certificate, key));
+            var problem = ProblemAssertions.of(() -> CertificateFiles.load(certificate, key));
             assertThat(problem.code()).isEqualTo("certificate_file");
             assertThat(problem.message()).contains("site.key");
         }

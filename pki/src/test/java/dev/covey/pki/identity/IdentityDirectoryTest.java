@@ -3,11 +3,11 @@ package dev.covey.pki.identity;
 import static dev.covey.pki.TestTrust.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.TestTrust;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,30 +99,30 @@ class IdentityDirectoryTest {
         directory.store(stored);
         Path key = place.resolve("node.key");
         byte[] good = Files.readAllBytes(key);
-        Files.writeString(key, P256Key.make().pem());
-        assertThat(Refusals.code(directory::load)).isEqualTo("identity_mismatch");
+        Files.writeString(key, P256Key.generate().pem());
+        assertThat(ProblemAssertions.code(directory::load)).isEqualTo("identity_mismatch");
         Files.writeString(key, "broken");
-        assertThat(Refusals.code(directory::load)).isEqualTo("key_unreadable");
+        assertThat(ProblemAssertions.code(directory::load)).isEqualTo("key_unreadable");
         Files.delete(key);
-        assertThat(Refusals.code(directory::load)).isEqualTo("identity_incomplete");
+        assertThat(ProblemAssertions.code(directory::load)).isEqualTo("identity_incomplete");
         Files.write(key, good);
         Path authorities = place.resolve("authorities.crt");
         Files.writeString(authorities, TestTrust.cluster("c1").authorities().pem());
-        assertThat(Refusals.code(directory::load)).isEqualTo("identity_mismatch");
+        assertThat(ProblemAssertions.code(directory::load)).isEqualTo("identity_mismatch");
         Files.delete(authorities);
-        assertThat(Refusals.code(directory::load)).isEqualTo("identity_incomplete");
+        assertThat(ProblemAssertions.code(directory::load)).isEqualTo("identity_incomplete");
     }
 
     @Test
     void aRenewalForAnotherNodeOrKindIsRefused() {
         NodeIdentity own = trust.node("n1", directory.key(), NOW);
         var other = trust.node("n2", directory.key(), NOW);
-        assertThat(Refusals.code(() -> own.renewed(other.chain(), own.authorities())))
+        assertThat(ProblemAssertions.code(() -> own.renewed(other.chain(), own.authorities())))
                 .isEqualTo("identity_mismatch");
         var server = trust.holder(PeerName.Kind.SERVER, "n1", NOW);
-        assertThat(Refusals.code(() -> own.renewed(server.chain(), own.authorities())))
+        assertThat(ProblemAssertions.code(() -> own.renewed(server.chain(), own.authorities())))
                 .isEqualTo("identity_mismatch");
-        assertThat(Refusals.code(() -> own.renewed(List.of(), own.authorities())))
+        assertThat(ProblemAssertions.code(() -> own.renewed(List.of(), own.authorities())))
                 .isEqualTo("identity_mismatch");
     }
 
@@ -145,14 +145,14 @@ class IdentityDirectoryTest {
 
         assertThat(directory.key().pin()).isEqualTo(next.pin());
         assertThat(directory.load().orElseThrow().key().pin()).isEqualTo(next.pin());
-        assertThat(directory.madeKey()).isEmpty();
+        assertThat(directory.pendingKey()).isEmpty();
     }
 
     @Test
     void aCrashWhileTheKeyIsReplacedLeavesAnIdentity() throws IOException {
         directory.store(trust.node("n1", directory.key(), NOW));
         P256Key next = directory.nextKey();
-        Files.writeString(place.resolve("node.crt"), Pem.text(trust.node("n1", next, NOW).chain()));
+        Files.writeString(place.resolve("node.crt"), PemCodec.text(trust.node("n1", next, NOW).chain()));
 
         assertThat(directory.load().orElseThrow().key().pin()).isEqualTo(next.pin());
     }

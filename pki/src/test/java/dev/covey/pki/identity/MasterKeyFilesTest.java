@@ -4,8 +4,8 @@ import static dev.covey.pki.TestTrust.NOW;
 import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Refusals;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.ProblemAssertions;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,9 +18,9 @@ class MasterKeyFilesTest {
 
     @TempDir Path directory;
 
-    private final P256Key node = P256Key.make();
-    private final MasterKeys keys = MasterKeys.make("c1", NOW, RANDOM);
-    private final Authorities known = Authorities.of(keys.authority().certificate());
+    private final P256Key node = P256Key.generate();
+    private final MasterKeys keys = MasterKeys.generate("c1", NOW, RANDOM);
+    private final TrustBundle known = TrustBundle.of(keys.authority().certificate());
 
     @Test
     void onlyTheNodeThatStoredThemOpensThem() {
@@ -30,7 +30,7 @@ class MasterKeyFilesTest {
         MasterKeys read = files.load(node, known).orElseThrow();
         assertThat(read.sealKeys()).isEqualTo(keys.sealKeys());
         assertThat(read.authority().certificate()).isEqualTo(keys.authority().certificate());
-        assertThat(Refusals.code(() -> files.load(P256Key.make(), known)))
+        assertThat(ProblemAssertions.code(() -> files.load(P256Key.generate(), known)))
                 .isEqualTo("wrapped_key_unreadable");
     }
 
@@ -48,11 +48,11 @@ class MasterKeyFilesTest {
         MasterKeyFiles files = new MasterKeyFiles(directory);
         files.store(keys, node);
         Files.writeString(directory.resolve("ca.key"), "x");
-        assertThat(Refusals.code(() -> files.load(node, known)))
+        assertThat(ProblemAssertions.code(() -> files.load(node, known)))
                 .isEqualTo("master_keys_unreadable");
         files.store(keys, node);
         Files.delete(directory.resolve("seal.key"));
-        assertThat(Refusals.code(() -> files.load(node, known)))
+        assertThat(ProblemAssertions.code(() -> files.load(node, known)))
                 .isEqualTo("master_keys_unreadable");
         files.wipe();
         assertThat(files.load(node, known)).isEmpty();
@@ -61,18 +61,18 @@ class MasterKeyFilesTest {
 
     @Test
     void theyTravelToAnotherMasterWrapped() {
-        P256Key other = P256Key.make();
+        P256Key other = P256Key.generate();
         byte[] box = keys.wrapFor(other.publicKey());
         MasterKeys opened = MasterKeys.unwrap(box, other, known);
         assertThat(opened.sealKeys()).isEqualTo(keys.sealKeys());
         assertThat(opened.authority().certificate()).isEqualTo(keys.authority().certificate());
-        assertThat(Refusals.code(() -> MasterKeys.unwrap(box, node, known)))
+        assertThat(ProblemAssertions.code(() -> MasterKeys.unwrap(box, node, known)))
                 .isEqualTo("wrapped_key_unreadable");
     }
 
     @Test
     void theyOpenWithEitherKeyWhileTheNodesIsReplaced() {
-        P256Key next = P256Key.make();
+        P256Key next = P256Key.generate();
         new MasterKeyFiles(directory).store(keys, next);
         assertThat(new MasterKeyFiles(directory).load(List.of(node, next), known)).isPresent();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DialProofTest {
 
-    private final DialProof proof = DialProof.make(RANDOM);
+    private final DialProof proof = DialProof.generate(RANDOM);
     private final byte[] challenge = RANDOM.bytes(DialProof.BYTES);
 
     private static byte[] answerOf(DialProof proof, byte[] sent) throws IOException {
@@ -27,7 +27,7 @@ class DialProofTest {
 
     private boolean believed(byte[] answer) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        boolean believed = proof.demand(new ByteArrayInputStream(answer), sent, challenge);
+        boolean believed = proof.verifyPeer(new ByteArrayInputStream(answer), sent, challenge);
         assertThat(sent.toByteArray()).isEqualTo(challenge);
         return believed;
     }
@@ -40,7 +40,7 @@ class DialProofTest {
 
     @Test
     void whoDoesNotHaveItIsNot() throws IOException {
-        assertThat(believed(answerOf(DialProof.make(RANDOM), challenge))).isFalse();
+        assertThat(believed(answerOf(DialProof.generate(RANDOM), challenge))).isFalse();
         assertThat(believed(answerOf(proof, RANDOM.bytes(DialProof.BYTES)))).isFalse();
         assertThat(believed(challenge)).as("an echo").isFalse();
         assertThat(believed(new byte[0])).isFalse();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ProblemAssertions;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ class JoinAttemptTest {
 
     private static final JoinStringStatus UNUSED = JoinStringStatus.of(List.of());
 
-    private final JoinSecret secret = JoinSecret.make(RANDOM);
+    private final JoinSecret secret = JoinSecret.generate(RANDOM);
     private final JoinStringSpec spec =
             JoinStringSpec.withoutApproval(
                     Set.of(NodeRole.WORKER, NodeRole.MASTER),
@@ -38,30 +38,30 @@ class JoinAttemptTest {
 
     @Test
     void aWrongSecretLearnsNothingElse() {
-        var wrong = attempt(JoinSecret.make(RANDOM), "203.0.113.1", NodeRole.WITNESS);
-        assertThat(Refusals.of(() -> wrong.check(spec, UNUSED, NOW.plusSeconds(999))))
+        var wrong = attempt(JoinSecret.generate(RANDOM), "203.0.113.1", NodeRole.WITNESS);
+        assertThat(ProblemAssertions.of(() -> wrong.check(spec, UNUSED, NOW.plusSeconds(999))))
                 .isEqualTo(JoinAttempt.unknown().problem());
     }
 
     @Test
     void eachConditionHasItsOwnRefusal() {
         var good = attempt(secret, "192.0.2.9", NodeRole.WORKER);
-        assertThat(Refusals.code(() -> good.check(spec, UNUSED, spec.expiresAt())))
+        assertThat(ProblemAssertions.code(() -> good.check(spec, UNUSED, spec.expiresAt())))
                 .isEqualTo("join_string_expired");
         var used = JoinStringStatus.of(List.of("n1", "n2"));
-        assertThat(Refusals.code(() -> good.check(spec, used, NOW))).isEqualTo("join_string_used");
+        assertThat(ProblemAssertions.code(() -> good.check(spec, used, NOW))).isEqualTo("join_string_used");
         var elsewhere = attempt(secret, "192.0.3.9", NodeRole.WORKER);
-        assertThat(Refusals.code(() -> elsewhere.check(spec, UNUSED, NOW)))
+        assertThat(ProblemAssertions.code(() -> elsewhere.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_address");
         var witness = attempt(secret, "192.0.2.9", NodeRole.WITNESS);
-        assertThat(Refusals.code(() -> witness.check(spec, UNUSED, NOW)))
+        assertThat(ProblemAssertions.code(() -> witness.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_role");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "AAAAAAAAAAAAAAAAAAAAAAAAAA!", "AAAAAAAAAAAAAAAAAAAAAAAAAAAA"})
     void whatIsNoSecretIsRefused(String text) {
-        assertThat(Refusals.code(() -> JoinSecret.parse(text))).isEqualTo("bad_join_secret");
+        assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text))).isEqualTo("bad_join_secret");
     }
 
     @ParameterizedTest
@@ -78,7 +78,7 @@ class JoinAttemptTest {
         "0.0.0.0/0,::ffff:192.0.2.1,true",
     })
     void rangesHoldWhatIsInThem(String range, String address, boolean inside) {
-        assertThat(Cidr.parse(range).contains(InetAddress.ofLiteral(address))).isEqualTo(inside);
+        assertThat(CidrBlock.parse(range).contains(InetAddress.ofLiteral(address))).isEqualTo(inside);
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ class JoinAttemptTest {
                 "10/8"
             })
     void whatIsNoRangeIsRefused(String text) {
-        assertThat(Refusals.code(() -> Cidr.parse(text))).isEqualTo("invalid");
+        assertThat(ProblemAssertions.code(() -> CidrBlock.parse(text))).isEqualTo("invalid");
     }
 
     private static JoinAttempt attempt(JoinSecret secret, String from, NodeRole... roles) {

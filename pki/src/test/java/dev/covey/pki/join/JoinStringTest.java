@@ -8,8 +8,8 @@ import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.Digest;
-import dev.covey.pki.Refusals;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.ProblemAssertions;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JoinStringTest {
 
-    private final JoinSecret secret = JoinSecret.make(RANDOM);
+    private final JoinSecret secret = JoinSecret.generate(RANDOM);
     private final JoinString value =
             new JoinString(
                     List.of(
                             new HostPort("192.0.2.7", 8443),
                             new HostPort("2001:db8::7", 65535),
                             new HostPort("vpn.example.com", 443)),
-                    Digest.hex("authority"),
+                    Sha256Digests.hex("authority"),
                     "3b6f5c1e-0d0e-4a3b-9a56-2f6f7a1b2c3d",
                     secret,
                     Set.of(NodeRole.MASTER, NodeRole.WORKER),
@@ -57,7 +57,7 @@ class JoinStringTest {
             for (char c : new char[] {'A', 'b', '7', '_', '-', '!', '=', 'é'}) {
                 if (text.charAt(i) != c) {
                     String broken = text.substring(0, i) + c + text.substring(i + 1);
-                    assertThat(Refusals.code(() -> JoinString.parse(broken)))
+                    assertThat(ProblemAssertions.code(() -> JoinString.parse(broken)))
                             .isEqualTo("join_string_damaged");
                 }
             }
@@ -68,11 +68,11 @@ class JoinStringTest {
     void aMissingOrDoubledPartIsSeen() {
         for (int i = "covey1-".length(); i < text.length(); i++) {
             String cut = text.substring(0, i);
-            assertThat(Refusals.code(() -> JoinString.parse(cut))).isEqualTo("join_string_damaged");
+            assertThat(ProblemAssertions.code(() -> JoinString.parse(cut))).isEqualTo("join_string_damaged");
         }
-        assertThat(Refusals.code(() -> JoinString.parse(text + "A")))
+        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + "A")))
                 .isEqualTo("join_string_damaged");
-        assertThat(Refusals.code(() -> JoinString.parse(text + text)))
+        assertThat(ProblemAssertions.code(() -> JoinString.parse(text + text)))
                 .isEqualTo("join_string_damaged");
     }
 
@@ -90,14 +90,14 @@ class JoinStringTest {
         "covey1-AAAA,join_string_damaged",
     })
     void whatElseIsPastedIsToldApart(String pasted, String code) {
-        Problem problem = Refusals.of(() -> JoinString.parse(pasted));
+        Problem problem = ProblemAssertions.of(() -> JoinString.parse(pasted));
         assertThat(problem.code()).isEqualTo(code);
         assertThat(problem.message()).startsWith("Expected ").contains("covey join-info");
     }
 
     @Test
     void whatIsTooLongIsRefusedBeforeItIsRead() {
-        assertThat(Refusals.code(() -> JoinString.parse("covey1-" + "A".repeat(100_000))))
+        assertThat(ProblemAssertions.code(() -> JoinString.parse("covey1-" + "A".repeat(100_000))))
                 .isEqualTo("join_string_too_long");
     }
 
@@ -114,7 +114,7 @@ class JoinStringTest {
             }
         }
         String broken = text.substring(0, text.length() - 3);
-        assertThat(Refusals.of(() -> JoinString.parse(broken)).message())
+        assertThat(ProblemAssertions.of(() -> JoinString.parse(broken)).message())
                 .doesNotContain(text.substring(20, 40));
     }
 
@@ -122,11 +122,11 @@ class JoinStringTest {
     void theLargestStringFits() {
         String host =
                 "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(63) + "." + "h".repeat(61);
-        var many = java.util.Collections.nCopies(JoinString.MOST_MASTERS, new HostPort(host, 1));
+        var many = java.util.Collections.nCopies(JoinString.MAX_MASTERS, new HostPort(host, 1));
         var large =
                 new JoinString(
                         many, value.authorityDigest(), "i".repeat(64), secret, value.roles(), NOW);
-        assertThat(JoinString.parse(large.text()).masters()).hasSize(JoinString.MOST_MASTERS);
+        assertThat(JoinString.parse(large.text()).masters()).hasSize(JoinString.MAX_MASTERS);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.ProblemException;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is written can be read with the passphrase, and only if it is all there, unchanged. */
 class PassphraseTest {
 
-    private static final Randomness RANDOM = Randomness.of(new SecureRandom());
+    private static final RandomSource RANDOM = RandomSource.of(new SecureRandom());
     private static final String PHRASE = "öfters ein Bügeleisen";
     private static final int LOCKED = PassphraseKey.CHUNK + PassphraseKey.TAG;
 

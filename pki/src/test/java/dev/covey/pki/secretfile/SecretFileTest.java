@@ -2,7 +2,7 @@ package dev.covey.pki.secretfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ProblemAssertions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,14 +53,14 @@ class SecretFileTest {
     void aFileBeyondTheBoundIsRefused() {
         Path file = directory.resolve("big");
         SecretFile.write(file, new byte[11]);
-        assertThat(Refusals.code(() -> SecretFile.read(file, 10))).isEqualTo("file_not_read");
+        assertThat(ProblemAssertions.code(() -> SecretFile.read(file, 10))).isEqualTo("file_not_read");
         assertThat(SecretFile.read(file, 11)).isPresent();
     }
 
     @Test
     void aDirectoryThatIsMissingIsNamed() {
         var problem =
-                Refusals.of(() -> SecretFile.write(directory.resolve("no/such/file"), "secret"));
+                ProblemAssertions.of(() -> SecretFile.write(directory.resolve("no/such/file"), "secret"));
         assertThat(problem.code()).isEqualTo("file_not_written");
         assertThat(problem.message()).contains("no/such/file").doesNotContain("secret,");
     }
@@ -68,10 +68,10 @@ class SecretFileTest {
     @Test
     void aDirectoryIsMadeOrTakenFromOthers() throws IOException {
         Path made = directory.resolve("a/b");
-        SecretFile.ownDirectory(made);
+        SecretFile.ensurePrivateDirectory(made);
         assertThat(modeOf(made)).isEqualTo("rwx------");
         Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rwxr-xr-x"));
-        SecretFile.ownDirectory(made);
+        SecretFile.ensurePrivateDirectory(made);
         assertThat(modeOf(made)).isEqualTo("rwx------");
     }
 

@@ -55,7 +55,7 @@ class GrpcTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final LiveCredentials masterLive = new LiveCredentials(master.credentials());
+    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
     private final Map<String, String> pins =
             Map.of("m1", master.key().pin(), "w1", worker.key().pin());
     private final AtomicReference<MemberList> members =
@@ -96,10 +96,10 @@ class GrpcTlsTest {
     private Server serve(SslProvider provider) throws IOException {
         SslContext context =
                 GrpcSslContexts.configure(
-                                SslContextBuilder.forServer(new LiveKeys(masterLive)), provider)
+                                SslContextBuilder.forServer(new ReloadingKeyManager(masterLive)), provider)
                         .trustManager(trusting(ExpectedPeer.any()))
                         .clientAuth(ClientAuth.REQUIRE)
-                        .protocols(Tls.PROTOCOL)
+                        .protocols(TlsContexts.PROTOCOL)
                         .build();
         var service = ServerServiceDefinition.builder("test").addMethod(WHO, new Who()).build();
         return NettyServerBuilder.forAddress(
@@ -114,17 +114,17 @@ class GrpcTlsTest {
         SslContextBuilder builder =
                 GrpcSslContexts.configure(SslContextBuilder.forClient(), provider)
                         .trustManager(trusting(ExpectedPeer.namedByHost()))
-                        .protocols(Tls.PROTOCOL);
+                        .protocols(TlsContexts.PROTOCOL);
         if (who != null) {
-            builder.keyManager(new LiveKeys(new LiveCredentials(who.credentials())));
+            builder.keyManager(new ReloadingKeyManager(new ReloadableCredentials(who.credentials())));
         }
         return builder.build();
     }
 
-    private MemberTrust trusting(ExpectedPeer expected) {
-        return new MemberTrust(
+    private MemberTrustManager trusting(ExpectedPeer expected) {
+        return new MemberTrustManager(
                 trust::authorities,
-                peer -> members.get().judge(peer),
+                peer -> members.get().evaluate(peer),
                 expected,
                 TrustEvents.none(),
                 InstantSource.fixed(NOW));
@@ -155,7 +155,7 @@ class GrpcTlsTest {
                 @Override
                 public void onHalfClose() {
                     call.sendHeaders(new Metadata());
-                    call.sendMessage(Peer.of(session).orElseThrow().name().id());
+                    call.sendMessage(PeerIdentity.of(session).orElseThrow().name().id());
                     call.close(io.grpc.Status.OK, new Metadata());
                 }
             };

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.pki.TestTrust;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -31,20 +31,20 @@ class MemberTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final LiveCredentials masterLive = new LiveCredentials(master.credentials());
+    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
     private final AtomicReference<MemberList> members = new AtomicReference<>();
-    private final AtomicReference<Authorities> believed =
+    private final AtomicReference<TrustBundle> believed =
             new AtomicReference<>(trust.authorities());
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private Loopback server;
+    private LoopbackTlsServer server;
     private boolean pinned;
 
     @BeforeEach
     void serve() throws IOException {
         admit(master, worker);
         SSLContext context =
-                Tls.context(new LiveKeys(masterLive), trusting(believed::get, ExpectedPeer.any()));
-        server = new Loopback(context, Tls.memberServer());
+                TlsContexts.context(new ReloadingKeyManager(masterLive), trusting(believed::get, ExpectedPeer.any()));
+        server = new LoopbackTlsServer(context, TlsContexts.memberServer());
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class MemberTlsTest {
     void membersKnowEachOtherByNodeIdAndSpeakTls13() throws IOException {
         SSLSession session = call(worker);
         assertThat(session.getProtocol()).isEqualTo("TLSv1.3");
-        assertThat(Peer.of(session).orElseThrow().name()).isEqualTo(PeerName.node("c1", "m1"));
+        assertThat(PeerIdentity.of(session).orElseThrow().name()).isEqualTo(PeerName.node("c1", "m1"));
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
         assertThat(server.lastPeer().orElseThrow().keyPin()).isEqualTo(worker.key().pin());
         assertThat(events).isEmpty();
@@ -64,8 +64,8 @@ class MemberTlsTest {
 
     @Test
     void aClientWithoutACertificateIsRefused() {
-        SSLContext bare = Tls.context(null, trusting(believed::get, ExpectedPeer.any()));
-        assertThatThrownBy(() -> server.call(bare, Tls.memberClient()))
+        SSLContext bare = TlsContexts.context(null, trusting(believed::get, ExpectedPeer.any()));
+        assertThatThrownBy(() -> server.call(bare, TlsContexts.memberClient()))
                 .isInstanceOf(IOException.class);
     }
 
@@ -76,8 +76,8 @@ class MemberTlsTest {
         assertRefused(stranger, "not from this cluster's CA");
         events.clear();
         SSLContext own =
-                Tls.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
-        assertThatThrownBy(() -> server.call(own, Tls.memberClient()))
+                TlsContexts.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
+        assertThatThrownBy(() -> server.call(own, TlsContexts.memberClient()))
                 .hasStackTraceContaining("not from this cluster's CA");
     }
 
@@ -95,10 +95,10 @@ class MemberTlsTest {
     @Test
     void aNodeRemovedWhileConnectedIsRefusedAtTheNextHandshake() throws IOException {
         SSLContext context = context(worker, ExpectedPeer.any());
-        server.call(context, Tls.memberClient());
-        server.call(context, Tls.memberClient());
+        server.call(context, TlsContexts.memberClient());
+        server.call(context, TlsContexts.memberClient());
         members.set(new MemberList(members.get().pins(), Set.of("w1")));
-        assertThatThrownBy(() -> server.call(context, Tls.memberClient()))
+        assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
                 .isInstanceOf(IOException.class);
         assertThat(events).anyMatch(each -> each.contains("w1 was removed"));
     }
@@ -106,9 +106,9 @@ class MemberTlsTest {
     @Test
     void aMasterRemovedMeanwhileIsRefusedByItsClientsNextHandshake() throws IOException {
         SSLContext context = context(worker, ExpectedPeer.any());
-        server.call(context, Tls.memberClient(), "m1");
+        server.call(context, TlsContexts.memberClient(), "m1");
         members.set(new MemberList(members.get().pins(), Set.of("m1")));
-        assertThatThrownBy(() -> server.call(context, Tls.memberClient(), "m1"))
+        assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient(), "m1"))
                 .hasStackTraceContaining("m1 was removed");
     }
 
@@ -123,10 +123,10 @@ class MemberTlsTest {
     @Test
     void certificatesOfOtherKindsAreRefused() {
         for (var kind : List.of(PeerName.Kind.READER, PeerName.Kind.CLIENT)) {
-            var holder = new LiveKeys(new LiveCredentials(trust.holder(kind, "w1", NOW)));
-            SSLContext context = Tls.context(holder, trusting(believed::get, ExpectedPeer.any()));
+            var holder = new ReloadingKeyManager(new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
+            SSLContext context = TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
             events.clear();
-            assertThatThrownBy(() -> server.call(context, Tls.memberClient()))
+            assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
                     .isInstanceOf(IOException.class);
             assertThat(events).anyMatch(each -> each.contains("not a node certificate"));
         }
@@ -134,19 +134,19 @@ class MemberTlsTest {
 
     @Test
     void anotherNodeThanWasDialledIsRefused() throws IOException {
-        server.call(context(worker, ExpectedPeer.node("m1")), Tls.memberClient());
-        server.call(context(worker, ExpectedPeer.namedByHost()), Tls.memberClient(), "m1");
+        server.call(context(worker, ExpectedPeer.node("m1")), TlsContexts.memberClient());
+        server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m1");
         assertThatThrownBy(
                         () ->
                                 server.call(
                                         context(worker, ExpectedPeer.node("m2")),
-                                        Tls.memberClient()))
+                                        TlsContexts.memberClient()))
                 .hasStackTraceContaining("reached a different node");
         assertThatThrownBy(
                         () ->
                                 server.call(
                                         context(worker, ExpectedPeer.namedByHost()),
-                                        Tls.memberClient(),
+                                        TlsContexts.memberClient(),
                                         "m2"))
                 .hasStackTraceContaining("reached a different node");
     }
@@ -154,10 +154,10 @@ class MemberTlsTest {
     @Test
     void aRenewedCertificateIsServedAtTheNextHandshakeWithoutARestart() throws Exception {
         SSLContext client = context(worker, ExpectedPeer.any());
-        assertThat(leaf(server.call(client, Tls.memberClient()))).isEqualTo(master.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(master.certificate());
         NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(3600));
         masterLive.swap(renewed.credentials());
-        assertThat(leaf(server.call(client, Tls.memberClient()))).isEqualTo(renewed.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(renewed.certificate());
     }
 
     @Test
@@ -186,13 +186,13 @@ class MemberTlsTest {
     void noSessionIsResumedSoThatEveryHandshakeIsJudged() throws IOException {
         SSLContext client = context(worker, ExpectedPeer.any());
         for (int i = 0; i < 3; i++) {
-            assertThat(server.call(client, Tls.memberClient(), "m1").isValid()).isFalse();
+            assertThat(server.call(client, TlsContexts.memberClient(), "m1").isValid()).isFalse();
         }
         assertThat(client.getClientSessionContext().getIds().hasMoreElements()).isFalse();
     }
 
     private SSLSession call(NodeIdentity as) throws IOException {
-        return server.call(context(as, ExpectedPeer.any()), Tls.memberClient());
+        return server.call(context(as, ExpectedPeer.any()), TlsContexts.memberClient());
     }
 
     private void assertRefused(NodeIdentity who, String why) {
@@ -202,27 +202,27 @@ class MemberTlsTest {
     }
 
     private SSLContext context(NodeIdentity who, ExpectedPeer expected) {
-        return Tls.context(keys(who), trusting(believed::get, expected));
+        return TlsContexts.context(keys(who), trusting(believed::get, expected));
     }
 
-    private static LiveKeys keys(NodeIdentity who) {
-        return new LiveKeys(new LiveCredentials(who.credentials()));
+    private static ReloadingKeyManager keys(NodeIdentity who) {
+        return new ReloadingKeyManager(new ReloadableCredentials(who.credentials()));
     }
 
-    private MemberTrust trusting(Supplier<Authorities> authorities, ExpectedPeer expected) {
-        return new MemberTrust(
+    private MemberTrustManager trusting(Supplier<TrustBundle> authorities, ExpectedPeer expected) {
+        return new MemberTrustManager(
                 authorities, new Membership(), expected, new Recorded(), InstantSource.fixed(NOW));
     }
 
     private final class Membership implements MemberPolicy {
         @Override
-        public Verdict judge(Peer peer) {
-            return members.get().judge(peer);
+        public Verdict evaluate(PeerIdentity peer) {
+            return members.get().evaluate(peer);
         }
 
         @Override
-        public boolean pins(Peer peer) {
-            return pinned && judge(peer) instanceof MemberPolicy.Allowed;
+        public boolean pins(PeerIdentity peer) {
+            return pinned && evaluate(peer) instanceof MemberPolicy.Allowed;
         }
     }
 
@@ -240,7 +240,7 @@ class MemberTlsTest {
 
     private final class Recorded implements TrustEvents {
         @Override
-        public void outOfDate(Peer peer) {
+        public void outOfDate(PeerIdentity peer) {
             events.add("out of date " + peer.name().id());
         }
 
@@ -263,8 +263,8 @@ class MemberTlsTest {
         assertRefused(worker, "not from this cluster's CA");
         pinned = true;
         SSLContext old =
-                Tls.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
-        server.call(old, Tls.memberClient());
+                TlsContexts.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
+        server.call(old, TlsContexts.memberClient());
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
         assertRefused(trust.node("w1"), "not from this cluster's CA");
     }

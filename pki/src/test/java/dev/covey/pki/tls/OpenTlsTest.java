@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import dev.covey.pki.Elsewhere;
+import dev.covey.pki.ExternalCertificates;
 import dev.covey.pki.TestTrust;
-import dev.covey.pki.identity.Credentials;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,10 +46,10 @@ class OpenTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final TestTrust foreign = TestTrust.cluster("c2");
     private final NodeIdentity master = trust.node("m2");
-    private final Credentials own = trust.holder(PeerName.Kind.SERVER, "m1", NOW);
-    private final LiveCredentials served = new LiveCredentials(own);
-    private final String digest = Fingerprint.of(trust.authority().certificate());
-    private Loopback server;
+    private final TlsCredentials own = trust.holder(PeerName.Kind.SERVER, "m1", NOW);
+    private final ReloadableCredentials served = new ReloadableCredentials(own);
+    private final String digest = X509Fingerprint.of(trust.authority().certificate());
+    private LoopbackTlsServer server;
 
     @BeforeEach
     void serve() throws IOException {
@@ -98,7 +98,7 @@ class OpenTlsTest {
     @Test
     void aClientRefusesAServersExpiredCertificateAndSaysWhatToDo() {
         Throwable failure = catchThrowable(() -> call(null, NOW.plus(LONG)));
-        var problem = Tls.problem(failure).orElseThrow();
+        var problem = TlsContexts.problem(failure).orElseThrow();
         assertThat(problem.code()).isEqualTo("certificate_dates");
         assertThat(problem.message()).contains("clock");
     }
@@ -113,27 +113,27 @@ class OpenTlsTest {
 
     @Test
     void aJoinerKnowsTheClusterByItsDigestAndGetsItsAuthority() throws IOException {
-        var pinned = new PinnedTrust(digest, InstantSource.fixed(NOW));
+        var pinned = new PinnedTrustManager(digest, InstantSource.fixed(NOW));
         assertThat(pinned.authority()).isEmpty();
-        server.call(Tls.context(null, pinned), Tls.clusterClient());
+        server.call(TlsContexts.context(null, pinned), TlsContexts.clusterClient());
         assertThat(pinned.authority()).contains(trust.authority().certificate());
     }
 
     @Test
     void aJoinerTellsAnotherClusterFromAWrongClock() {
-        String other = Fingerprint.of(foreign.authority().certificate());
-        var stranger = Tls.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
+        String other = X509Fingerprint.of(foreign.authority().certificate());
+        var stranger = TlsContexts.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
         assertThat(stranger.code()).isEqualTo("authority_unknown");
         assertThat(stranger.message()).contains(other).contains("Nothing was sent");
-        var clock = Tls.problem(catchThrowable(() -> join(digest, Instant.EPOCH))).orElseThrow();
+        var clock = TlsContexts.problem(catchThrowable(() -> join(digest, Instant.EPOCH))).orElseThrow();
         assertThat(clock.code()).isEqualTo("certificate_dates");
     }
 
     @Test
     void presentingTheAuthorityWithoutItsSignatureHelpsNobody() {
-        Credentials other = foreign.holder(PeerName.Kind.SERVER, "m1", NOW);
+        TlsCredentials other = foreign.holder(PeerName.Kind.SERVER, "m1", NOW);
         var chain = List.of(other.certificate(), trust.authority().certificate());
-        served.swap(new Credentials(other.key(), chain));
+        served.swap(new TlsCredentials(other.key(), chain));
         assertThatThrownBy(() -> join(digest, NOW))
                 .hasStackTraceContaining("not from this cluster's CA");
     }
@@ -141,28 +141,28 @@ class OpenTlsTest {
     @Test
     void aCertificateFromElsewhereIsShownToThoseWhoDoNotAskForTheCluster() throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        X509Certificate bought = Elsewhere.certificate(rsa);
-        var open = new LiveCredentials(new Credentials(rsa.getPrivate(), List.of(bought)));
-        try (Loopback two = serving(open)) {
-            assertThat(leaf(two.call(client(null, NOW), Tls.clusterClient())))
+        X509Certificate bought = ExternalCertificates.certificate(rsa);
+        var open = new ReloadableCredentials(new TlsCredentials(rsa.getPrivate(), List.of(bought)));
+        try (LoopbackTlsServer two = serving(open)) {
+            assertThat(leaf(two.call(client(null, NOW), TlsContexts.clusterClient())))
                     .isEqualTo(own.certificate());
-            SSLContext browser = Tls.context(null, new Credulous());
-            assertThat(leaf(two.call(browser, Tls.memberClient(), "vpn.example.com")))
+            SSLContext browser = TlsContexts.context(null, new Credulous());
+            assertThat(leaf(two.call(browser, TlsContexts.memberClient(), "vpn.example.com")))
                     .isEqualTo(bought);
-            assertThat(leaf(two.call(browser, Tls.memberClient()))).isEqualTo(bought);
+            assertThat(leaf(two.call(browser, TlsContexts.memberClient()))).isEqualTo(bought);
         }
     }
 
     @Test
     void theJdksHttpClientReachesAMasterByAddress() throws Exception {
-        var context = Tls.context(new LiveKeys(served), judge());
+        var context = TlsContexts.context(new ReloadingKeyManager(served), judge());
         HttpsServer http =
                 HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.setHttpsConfigurator(
                 new HttpsConfigurator(context) {
                     @Override
                     public void configure(HttpsParameters parameters) {
-                        parameters.setSSLParameters(Tls.openServer());
+                        parameters.setSSLParameters(TlsContexts.openServer());
                     }
                 });
         http.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
@@ -170,7 +170,7 @@ class OpenTlsTest {
         try (HttpClient client =
                 HttpClient.newBuilder()
                         .sslContext(client(master.credentials(), NOW))
-                        .sslParameters(Tls.clusterClient())
+                        .sslParameters(TlsContexts.clusterClient())
                         .build()) {
             var uri = URI.create("https://127.0.0.1:" + http.getAddress().getPort() + "/");
             var response =
@@ -186,35 +186,35 @@ class OpenTlsTest {
     @Test
     void aNewServersCertificateIsServedWithoutARestart() throws IOException {
         assertThat(leaf(call(null, NOW))).isEqualTo(own.certificate());
-        Credentials next = trust.holder(PeerName.Kind.SERVER, "m1", NOW);
+        TlsCredentials next = trust.holder(PeerName.Kind.SERVER, "m1", NOW);
         served.swap(next);
         assertThat(leaf(call(null, NOW))).isEqualTo(next.certificate());
     }
 
-    private Loopback serving(@Nullable LiveCredentials open) throws IOException {
-        return new Loopback(Tls.context(new LiveKeys(served, open), judge()), Tls.openServer());
+    private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
+        return new LoopbackTlsServer(TlsContexts.context(new ReloadingKeyManager(served, open), judge()), TlsContexts.openServer());
     }
 
-    private DatedTrust judge() {
-        return new DatedTrust(
+    private HttpsTrustManager judge() {
+        return new HttpsTrustManager(
                 trust::authorities,
                 EnumSet.of(PeerName.Kind.NODE),
                 new MemberList(Map.of("m2", master.key().pin()), Set.of()),
                 InstantSource.fixed(NOW));
     }
 
-    private SSLSession call(@Nullable Credentials as, Instant clock) throws IOException {
-        return server.call(client(as, clock), Tls.clusterClient());
+    private SSLSession call(@Nullable TlsCredentials as, Instant clock) throws IOException {
+        return server.call(client(as, clock), TlsContexts.clusterClient());
     }
 
-    private SSLContext client(@Nullable Credentials as, Instant clock) {
-        var judge = DatedTrust.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return Tls.context(as == null ? null : new LiveKeys(new LiveCredentials(as)), judge);
+    private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
+        var judge = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
+        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
     }
 
     private void join(String expected, Instant clock) throws IOException {
-        var pinned = new PinnedTrust(expected, InstantSource.fixed(clock));
-        server.call(Tls.context(null, pinned), Tls.clusterClient());
+        var pinned = new PinnedTrustManager(expected, InstantSource.fixed(clock));
+        server.call(TlsContexts.context(null, pinned), TlsContexts.clusterClient());
     }
 
     private static X509Certificate leaf(SSLSession session) throws IOException {
@@ -222,7 +222,7 @@ class OpenTlsTest {
     }
 
     /** Believes any server. */
-    private static final class Credulous extends ChainTrust {
+    private static final class Credulous extends ChainTrustManager {
         @Override
         protected void checkClient(X509Certificate[] chain) {}
 

@@ -3,7 +3,7 @@ package dev.covey.pki.wrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.pki.Refusals;
+import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.x509.P256Key;
 import java.util.Arrays;
 import java.util.Random;
@@ -13,15 +13,15 @@ class KeyWrapTest {
 
     private static final byte[] SECRET = {1, 2, 3};
 
-    private final P256Key node = P256Key.make();
+    private final P256Key node = P256Key.generate();
 
     @Test
     void onlyTheRecipientOpensABox() {
         byte[] box = KeyWrap.wrap(SECRET, node.publicKey(), "seal keys");
         assertThat(KeyWrap.unwrap(box, node, "seal keys")).isEqualTo(SECRET);
-        assertThat(Refusals.code(() -> KeyWrap.unwrap(box, P256Key.make(), "seal keys")))
+        assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(box, P256Key.generate(), "seal keys")))
                 .isEqualTo("wrapped_key_unreadable");
-        assertThat(Refusals.code(() -> KeyWrap.unwrap(box, node, "authority key")))
+        assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(box, node, "authority key")))
                 .isEqualTo("wrapped_key_unreadable");
     }
 
@@ -37,12 +37,12 @@ class KeyWrapTest {
         for (int i = 0; i < box.length; i++) {
             byte[] broken = box.clone();
             broken[i] ^= 1;
-            assertThat(Refusals.code(() -> KeyWrap.unwrap(broken, node, "x")))
+            assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(broken, node, "x")))
                     .isEqualTo("wrapped_key_unreadable");
         }
         for (int length = 0; length < box.length; length++) {
             byte[] shorter = Arrays.copyOf(box, length);
-            assertThat(Refusals.code(() -> KeyWrap.unwrap(shorter, node, "x")))
+            assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(shorter, node, "x")))
                     .isEqualTo("wrapped_key_unreadable");
         }
     }
@@ -53,14 +53,14 @@ class KeyWrapTest {
         for (int i = 0; i < 500; i++) {
             byte[] noise = new byte[random.nextInt(300)];
             random.nextBytes(noise);
-            assertThat(Refusals.code(() -> KeyWrap.unwrap(noise, node, "x")))
+            assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(noise, node, "x")))
                     .isEqualTo("wrapped_key_unreadable");
         }
     }
 
     @Test
     void aSecretBeyondTheBoundIsAnErrorOfTheProgram() {
-        byte[] large = new byte[KeyWrap.MOST + 1];
+        byte[] large = new byte[KeyWrap.MAX_BYTES + 1];
         assertThatThrownBy(() -> KeyWrap.wrap(large, node.publicKey(), "x"))
                 .isInstanceOf(IllegalArgumentException.class);
     }

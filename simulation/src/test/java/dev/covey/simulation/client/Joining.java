@@ -39,7 +39,7 @@ final class Joining {
     private record Ticket(String id, JoinSecret secret) {}
 
     Joining(Ids ids) {
-        this.common = JoinSecret.make(ids::secret);
+        this.common = JoinSecret.generate(ids::secret);
     }
 
     /** Writes the join string with which machines come in that name none. */

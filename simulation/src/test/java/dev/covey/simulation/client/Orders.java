@@ -96,7 +96,7 @@ public final class Orders {
                     new CreateInbound(
                             words.after("on").orElseThrow(),
                             inbound(words, Optional.of(name), Optional.of("www.example.com")),
-                            RealityKeys.make(ids::secret),
+                            RealityKeys.generate(ids::secret),
                             SEALS);
             case "inbound update" ->
                     new ChangeInbound(

@@ -1,7 +1,7 @@
 package dev.covey.store.peer;
 
 import dev.covey.model.HostPort;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.store.proto.MemberStatus;
 import java.io.BufferedOutputStream;
@@ -54,7 +54,7 @@ final class PeerConnection implements Closeable {
                                         socket.getPort(),
                                         true);
         tls.setUseClientMode(client);
-        tls.setSSLParameters(client ? Tls.memberClient() : Tls.memberServer());
+        tls.setSSLParameters(client ? TlsContexts.memberClient() : TlsContexts.memberServer());
         tls.startHandshake();
         node =
                 PeerName.of((X509Certificate) tls.getSession().getPeerCertificates()[0])

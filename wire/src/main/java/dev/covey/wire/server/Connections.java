@@ -1,6 +1,6 @@
 package dev.covey.wire.server;
 
-import dev.covey.pki.tls.Peer;
+import dev.covey.pki.tls.PeerIdentity;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -66,7 +66,7 @@ final class Connections {
         if (tls == null || !tls.handshakeFuture().isSuccess()) {
             return Optional.empty();
         }
-        Optional<String> node = Peer.of(tls.engine().getSession()).map(peer -> peer.name().id());
+        Optional<String> node = PeerIdentity.of(tls.engine().getSession()).map(peer -> peer.name().id());
         node.ifPresent(connection.attr(NODE)::set);
         return node;
     }

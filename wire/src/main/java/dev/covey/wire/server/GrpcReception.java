@@ -1,7 +1,7 @@
 package dev.covey.wire.server;
 
-import dev.covey.pki.tls.Peer;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.PeerIdentity;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.link.LinkHost;
@@ -145,7 +145,7 @@ public final class GrpcReception implements AutoCloseable {
                 IdentityCipherSuiteFilter.INSTANCE,
                 http2,
                 ClientAuth.REQUIRE,
-                new String[] {Tls.PROTOCOL},
+                new String[] {TlsContexts.PROTOCOL},
                 false);
     }
 
@@ -155,9 +155,9 @@ public final class GrpcReception implements AutoCloseable {
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
             SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-            Optional<Peer> peer =
+            Optional<PeerIdentity> peer =
                     Optional.ofNullable(session)
-                            .flatMap(Peer::of)
+                            .flatMap(PeerIdentity::of)
                             .filter(p -> p.name().kind() == PeerName.Kind.NODE);
             if (peer.isEmpty()) {
                 call.close(

@@ -5,19 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
-import dev.covey.pki.Randomness;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.MemberTrust;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.client.GrpcDialer;
@@ -55,9 +55,9 @@ import org.junit.jupiter.api.Test;
 class GrpcReceptionTest {
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final Instant NOW = Instant.parse("2031-05-06T07:08:09Z");
-    private static final Randomness RANDOM = Randomness.of(new SecureRandom());
+    private static final RandomSource RANDOM = RandomSource.of(new SecureRandom());
 
-    private final Authority authority = Authority.make("c1", NOW, RANDOM);
+    private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, RANDOM);
     private final NodeIdentity master = identity("m1");
     private final NodeIdentity worker = identity("w1");
     private final Hall hall = new Hall();
@@ -96,17 +96,17 @@ class GrpcReceptionTest {
     }
 
     private NodeIdentity identity(String node) {
-        P256Key key = P256Key.make();
-        var request = SigningRequest.read(SigningRequest.make(key));
-        var order = CertificateOrder.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
+        P256Key key = P256Key.generate();
+        var request = SigningRequest.read(SigningRequest.create(key));
+        var order = CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
         return new NodeIdentity(
-                key, authority.issue(order, NOW, RANDOM), Authorities.of(authority.certificate()));
+                key, authority.issue(order, NOW, RANDOM), TrustBundle.of(authority.certificate()));
     }
 
     private static SSLContext tls(NodeIdentity identity) {
-        return Tls.context(
-                new LiveKeys(new LiveCredentials(identity.credentials())),
-                new MemberTrust(
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                new MemberTrustManager(
                         identity::authorities,
                         peer -> MemberPolicy.allowed(),
                         ExpectedPeer.namedByHost(),

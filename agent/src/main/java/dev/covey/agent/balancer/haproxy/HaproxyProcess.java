@@ -2,7 +2,7 @@ package dev.covey.agent.balancer.haproxy;
 
 import dev.covey.agent.balancer.ProxyException;
 import dev.covey.agent.process.Daemon;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -55,7 +55,7 @@ final class HaproxyProcess {
                 new StringBuilder(
                         Configuration.text(balancer, List.of(), api.socket(), certificates));
         balancer.getCertificatesList().forEach(each -> all.append(each.getChain()));
-        return Digest.hex(all.toString());
+        return Sha256Digests.hex(all.toString());
     }
 
     /** The fingerprint of the process that accepts connections; empty if none does. */
@@ -141,7 +141,7 @@ final class HaproxyProcess {
     }
 
     private Path write(BalancerItem balancer, List<RuntimeApi.Server> healthy) throws IOException {
-        SecretFile.ownDirectory(directory);
+        SecretFile.ensurePrivateDirectory(directory);
         writeCertificates(balancer);
         String text =
                 Configuration.text(balancer, healthy, api.socket(), certificates)
@@ -155,7 +155,7 @@ final class HaproxyProcess {
 
     /** HAProxy loads the whole directory, so other files are deleted. */
     private void writeCertificates(BalancerItem balancer) throws IOException {
-        SecretFile.ownDirectory(certificates);
+        SecretFile.ensurePrivateDirectory(certificates);
         Set<String> kept = new HashSet<>();
         for (CertificateItem each : balancer.getCertificatesList()) {
             String name = each.getId() + ".pem";

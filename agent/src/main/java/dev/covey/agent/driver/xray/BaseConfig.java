@@ -3,7 +3,7 @@ package dev.covey.agent.driver.xray;
 import dev.covey.agent.egress.SpecialNetworks;
 import dev.covey.agent.egress.TrafficClasses;
 import dev.covey.model.json.Json;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class BaseConfig {
                         "address",
                         "localhost",
                         "unexpectedIPs",
-                        SpecialNetworks.ALL.stream().map(Cidr::toString).toList());
+                        SpecialNetworks.ALL.stream().map(CidrBlock::toString).toList());
         Map<String, Object> apiRule = Map.of("inboundTag", List.of(API), "outboundTag", API);
         return Json.bytes(
                 Map.of(

@@ -4,7 +4,7 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.SpecialNetworks;
 import dev.covey.agent.egress.TrafficClasses;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,7 +79,7 @@ final class RoutingRules {
                         allow(
                                 tag,
                                 inbound.egress().allowed().stream()
-                                        .filter(Cidr::isSingleAddress)
+                                        .filter(CidrBlock::isSingleAddress)
                                         .toList()));
         filter.nodes()
                 .forEach(
@@ -105,7 +105,7 @@ final class RoutingRules {
         addForUsers(Map.of("network", "tcp,udp"), BaseConfig.PUBLIC_ONLY);
     }
 
-    private void allow(String tag, List<Cidr> networks) {
+    private void allow(String tag, List<CidrBlock> networks) {
         if (!networks.isEmpty()) {
             addForUsers(
                     Map.of("inboundTag", List.of(tag), "ip", texts(networks)),

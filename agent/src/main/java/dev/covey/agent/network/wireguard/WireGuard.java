@@ -4,7 +4,7 @@ import dev.covey.agent.network.Bridge;
 import dev.covey.agent.network.Programs;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.agent.network.Tunnels;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.process.DetachedCommand;
@@ -45,7 +45,7 @@ public final class WireGuard implements Tunnels {
      * @param port the UDP port
      * @param path the directories to search for programs
      */
-    public WireGuard(String node, Path keyFile, int port, String path, Randomness random)
+    public WireGuard(String node, Path keyFile, int port, String path, RandomSource random)
             throws IOException {
         this.node = node;
         this.device = Bridge.name(node, "");
@@ -60,8 +60,8 @@ public final class WireGuard implements Tunnels {
         return RealityKeys.of(Files.readString(file).strip());
     }
 
-    private static RealityKeys made(Path file, Randomness random) {
-        RealityKeys keys = RealityKeys.make(random);
+    private static RealityKeys made(Path file, RandomSource random) {
+        RealityKeys keys = RealityKeys.generate(random);
         SecretFile.write(file, keys.privateKey().getBytes(StandardCharsets.US_ASCII));
         return keys;
     }

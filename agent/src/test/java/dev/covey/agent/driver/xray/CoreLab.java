@@ -10,7 +10,7 @@ import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.HostPort;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.task.Tasks;
 import dev.covey.runtime.time.Clock;
@@ -169,6 +169,6 @@ abstract class CoreLab {
     }
 
     static EgressPolicy allowing(String... networks) {
-        return new EgressPolicy(Stream.of(networks).map(Cidr::parse).toList(), List.of());
+        return new EgressPolicy(Stream.of(networks).map(CidrBlock::parse).toList(), List.of());
     }
 }

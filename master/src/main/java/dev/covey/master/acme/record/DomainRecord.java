@@ -4,8 +4,8 @@ import dev.covey.master.command.work.Attempts;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.pki.identity.Renewal;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.resource.Resources;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public record DomainRecord(Resource<DomainSpec, NoStatus> domain, Attempts attem
 
     /** Returns the domain's current certificate. */
     public Optional<X509Certificate> certificate() {
-        return domain.spec().certificate().map(held -> Pem.certificates(held.chain()).getFirst());
+        return domain.spec().certificate().map(held -> PemCodec.certificates(held.chain()).getFirst());
     }
 
     /** Returns when the next order is due, possibly in the past; empty if none is planned. */
@@ -46,7 +46,7 @@ public record DomainRecord(Resource<DomainSpec, NoStatus> domain, Attempts attem
                         acme ->
                                 attempts.next(
                                         acme.since(),
-                                        certificate().map(Renewal::at).orElse(acme.since()),
+                                        certificate().map(RenewalSchedule::at).orElse(acme.since()),
                                         AGAIN));
     }
 }

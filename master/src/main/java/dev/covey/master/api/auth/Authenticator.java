@@ -10,8 +10,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.Type;
-import dev.covey.pki.Digest;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -69,14 +69,14 @@ public final class Authenticator {
     }
 
     private Optional<Actor> token(String token, Resources resources) {
-        if (!Tokens.isApi(token)) {
+        if (!BearerTokens.isApi(token)) {
             return Optional.empty();
         }
-        String hash = Tokens.hash(token);
+        String hash = BearerTokens.hash(token);
         return SecretIndex.TOKEN
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.TOKEN, id))
-                .filter(t -> Digest.same(t.spec().tokenHash(), hash))
+                .filter(t -> Sha256Digests.constantTimeEquals(t.spec().tokenHash(), hash))
                 .filter(t -> t.spec().expiresAt().map(this::isAhead).orElse(true))
                 .map(t -> new Actor("token:" + t.name(), t.spec().role()));
     }
@@ -102,7 +102,7 @@ public final class Authenticator {
     private static Caller caller(
             Request request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
         String repeated = request.header(Cookies.CSRF_HEADER).orElse("");
-        if (!request.method().safe() && !Digest.same(Cookies.csrf(cookie), repeated)) {
+        if (!request.method().safe() && !Sha256Digests.constantTimeEquals(Cookies.csrf(cookie), repeated)) {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "csrf",

@@ -1,8 +1,8 @@
 package dev.covey.master.api.auth;
 
 import dev.covey.master.api.http.Request;
-import dev.covey.pki.Digest;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.token.BearerTokens;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,22 +21,22 @@ public final class Cookies {
 
     /** Returns the cookie's value, if present and well-formed. */
     public static Optional<String> value(Request request) {
-        return request.cookie(NAME).filter(Tokens::isSession);
+        return request.cookie(NAME).filter(BearerTokens::isSession);
     }
 
     /** Returns the session id for a cookie value. */
     public static String sessionId(String value) {
-        return Tokens.hash(value);
+        return BearerTokens.hash(value);
     }
 
     /** Returns the CSRF token for a cookie value. */
     public static String csrf(String value) {
-        return Digest.hex("covey csrf\0" + value);
+        return Sha256Digests.hex("covey csrf\0" + value);
     }
 
     /** Returns the hash of the CSRF token, for storage. */
     public static String csrfHash(String value) {
-        return Tokens.hash(csrf(value));
+        return BearerTokens.hash(csrf(value));
     }
 
     /** The header that sets the cookie. */

@@ -11,7 +11,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
@@ -108,7 +108,7 @@ public final class Forwarded {
     /** The chain itself was verified in the handshake. */
     private static Optional<Resource<NodeSpec, NodeStatus>> node(
             X509Certificate leaf, Resources resources) {
-        String pin = Fingerprint.ofKey(leaf.getPublicKey());
+        String pin = X509Fingerprint.ofKey(leaf.getPublicKey());
         return PeerName.of(leaf)
                 .filter(name -> name.kind() == PeerName.Kind.NODE)
                 .flatMap(name -> resources.get(Type.NODE, name.id()))

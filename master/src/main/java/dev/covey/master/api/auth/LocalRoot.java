@@ -3,7 +3,7 @@ package dev.covey.master.api.auth;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.command.Actor;
 import dev.covey.model.AccessRole;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.net.InetAddress;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ public record LocalRoot(String token, String node, InetAddress listen) {
     /** The actor, if this is root's token and it comes from this machine. */
     Optional<Actor> recognise(Request request, String given) {
         InetAddress from = request.peer().address();
-        return Digest.same(token, given) && (from.isLoopbackAddress() || from.equals(listen))
+        return Sha256Digests.constantTimeEquals(token, given) && (from.isLoopbackAddress() || from.equals(listen))
                 ? Optional.of(new Actor("root@" + node, AccessRole.ADMIN))
                 : Optional.empty();
     }

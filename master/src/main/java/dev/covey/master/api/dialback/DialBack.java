@@ -116,7 +116,7 @@ public final class DialBack {
     private boolean proven(Socket socket, DialProof proof) {
         try {
             socket.setSoTimeout(ANSWER_MILLIS);
-            return proof.demand(
+            return proof.verifyPeer(
                     socket.getInputStream(), socket.getOutputStream(), ids.secret(DialProof.BYTES));
         } catch (IOException e) {
             return false;

@@ -12,7 +12,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.pki.tls.Tls;
+import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.store.Leadership;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +114,7 @@ public final class MasterForwarder implements Forwarder {
                 () ->
                         HttpClient.newBuilder()
                                 .sslContext(tls)
-                                .sslParameters(Tls.clusterClient())
+                                .sslParameters(TlsContexts.clusterClient())
                                 .version(HttpClient.Version.HTTP_1_1)
                                 .connectTimeout(CONNECT)
                                 .executor(executor)

@@ -21,7 +21,7 @@ import dev.covey.master.command.access.SetPassword;
 import dev.covey.model.Kind;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Type;
-import dev.covey.pki.password.PasswordRule;
+import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.Ids;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ public final class AccountEndpoints {
         String name = body.name();
         AccessRole role = body.role().orElse(AccessRole.ADMIN);
         Optional<String> chosen = body.password();
-        String password = chosen.orElseGet(() -> PasswordRule.make(ids::secret));
+        String password = chosen.orElseGet(() -> PasswordPolicy.generate(ids::secret));
         CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
         return chosen.isPresent()
                 ? desk.make(call, create)
@@ -165,7 +165,7 @@ public final class AccountEndpoints {
     }
 
     private Response reset(Call call) {
-        String password = PasswordRule.make(ids::secret);
+        String password = PasswordPolicy.generate(ids::secret);
         return desk.change(
                 call,
                 new SetPassword(

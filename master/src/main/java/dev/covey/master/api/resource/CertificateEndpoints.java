@@ -18,8 +18,8 @@ import dev.covey.master.command.trust.StartRotation;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.Ids;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class CertificateEndpoints {
     }
 
     private final Desk desk;
-    private final Supplier<Authorities> authorities;
+    private final Supplier<TrustBundle> authorities;
     private final InstantSource time;
     private final Ids ids;
 
@@ -49,7 +49,7 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            Desk desk, Supplier<Authorities> authorities, InstantSource time, Ids ids) {
+            Desk desk, Supplier<TrustBundle> authorities, InstantSource time, Ids ids) {
         this.desk = desk;
         this.authorities = authorities;
         this.time = time;
@@ -137,7 +137,7 @@ public final class CertificateEndpoints {
                 "absent, because all nodes share the CA",
                 node.orElse(""));
         String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
-        String from = Fingerprint.of(authorities.get().current());
+        String from = X509Fingerprint.of(authorities.get().current());
         return desk.accept(call, new StartRotation(ids.id(), type, node, from));
     }
 

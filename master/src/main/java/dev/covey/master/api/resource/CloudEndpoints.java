@@ -22,7 +22,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +107,7 @@ public final class CloudEndpoints {
     private static String authorities(CreateCloudRequest body) {
         String pem = body.caCertificate().orElse("");
         // Rejects invalid PEM before connecting to the cloud.
-        return pem.isEmpty() ? "" : Pem.text(Pem.certificates(pem));
+        return pem.isEmpty() ? "" : PemCodec.text(PemCodec.certificates(pem));
     }
 
     private Response create(Call call) {

@@ -24,7 +24,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.x509.HostNames;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import java.time.InstantSource;
@@ -155,7 +155,7 @@ public final class DomainEndpoints {
                             "one for " + name,
                             "one for other names");
                     return new DomainSpec.Certificate(
-                            Pem.text(certificates),
+                            PemCodec.text(certificates),
                             seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
                 });
     }

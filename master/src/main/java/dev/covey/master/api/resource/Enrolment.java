@@ -4,11 +4,11 @@ import dev.covey.master.api.http.OmittedIfEmpty;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import java.security.cert.X509Certificate;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class Enrolment {
 
     private final Supplier<MasterKeys> keys;
-    private final Supplier<Authorities> authorities;
+    private final Supplier<TrustBundle> authorities;
     private final Function<Resources, byte[]> masters;
     private final InstantSource time;
     private final Ids ids;
@@ -40,7 +40,7 @@ public final class Enrolment {
      */
     public Enrolment(
             Supplier<MasterKeys> keys,
-            Supplier<Authorities> authorities,
+            Supplier<TrustBundle> authorities,
             Function<Resources, byte[]> masters,
             InstantSource time,
             Ids ids) {
@@ -54,8 +54,8 @@ public final class Enrolment {
     JoinedView papers(
             Resources resources, Resource<NodeSpec, NodeStatus> node, SigningRequest signing) {
         var cluster = resources.needOwnCluster();
-        CertificateOrder order =
-                CertificateOrder.node(cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
+        CertificateTemplate order =
+                CertificateTemplate.node(cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
         List<X509Certificate> chain =
                 keys.get().authority().issue(order, time.instant(), ids::secret);
         return new JoinedView(
@@ -72,7 +72,7 @@ public final class Enrolment {
     }
 
     private static List<String> certificates(List<X509Certificate> certificates) {
-        return certificates.stream().map(each -> base64(Fingerprint.der(each))).toList();
+        return certificates.stream().map(each -> base64(X509Fingerprint.der(each))).toList();
     }
 
     private static String base64(byte[] content) {

@@ -101,7 +101,7 @@ public final class InboundEndpoints {
         InboundInput input = body.settings().input();
         checkSite(call, input.masquerade());
         return desk.make(
-                call, new CreateInbound(body.node(), input, RealityKeys.make(ids::secret), seals));
+                call, new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
     }
 
     private Response change(Call call) {

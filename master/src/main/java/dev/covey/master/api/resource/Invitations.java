@@ -8,8 +8,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
-import dev.covey.pki.x509.Authorities;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class Invitations {
 
-    private final Supplier<Authorities> authorities;
+    private final Supplier<TrustBundle> authorities;
     private final Supplier<String> serverPin;
     private final String self;
 
@@ -32,7 +32,7 @@ public final class Invitations {
      * @param serverPin base64 SHA-256 of the public key of this master's HTTPS port
      * @param self this master's node id
      */
-    public Invitations(Supplier<Authorities> authorities, Supplier<String> serverPin, String self) {
+    public Invitations(Supplier<TrustBundle> authorities, Supplier<String> serverPin, String self) {
         this.authorities = authorities;
         this.serverPin = serverPin;
         this.self = self;
@@ -42,7 +42,7 @@ public final class Invitations {
     public String text(Resources resources, String id, JoinStringSpec string, String secret) {
         return new JoinString(
                         masters(resources),
-                        Fingerprint.of(authorities.get().current()),
+                        X509Fingerprint.of(authorities.get().current()),
                         id,
                         JoinSecret.parse(secret),
                         string.roles(),
@@ -87,7 +87,7 @@ public final class Invitations {
         Stream<HostPort> stable =
                 resources.ownCluster().stream()
                         .flatMap(c -> c.spec().stableAddress().endpoints(port).stream());
-        return Stream.concat(now, stable).distinct().limit(JoinString.MOST_MASTERS).toList();
+        return Stream.concat(now, stable).distinct().limit(JoinString.MAX_MASTERS).toList();
     }
 
     private static Stream<HostPort> addresses(Resource<NodeSpec, NodeStatus> node) {

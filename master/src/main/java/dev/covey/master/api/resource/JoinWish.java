@@ -15,7 +15,7 @@ import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.join.DialProof;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinSecret;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import java.util.Base64;
@@ -78,7 +78,7 @@ record JoinWish(
                         Servers.links(body.links()),
                         body.publicAddress(),
                         body.ports(),
-                        Fingerprint.ofKey(signing.key()));
+                        X509Fingerprint.ofKey(signing.key()));
         if (!joiner.name().isEmpty()) {
             FieldChecks.name("name", joiner.name());
         }

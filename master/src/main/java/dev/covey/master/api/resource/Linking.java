@@ -13,7 +13,7 @@ import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.Ids;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class Linking {
                 "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
                 digest);
         String token = link.token();
-        if (!Tokens.isApi(token)) {
+        if (!BearerTokens.isApi(token)) {
             throw new ProblemException(
                     new Problem.Invalid(
                             "link.token",

@@ -13,8 +13,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.password.PasswordRule;
-import dev.covey.pki.password.Passwords;
+import dev.covey.pki.password.PasswordPolicy;
+import dev.covey.pki.password.PasswordHasher;
 import dev.covey.runtime.net.ClientNetwork;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ public final class Logins {
     private static final int LONGEST_NAME = 63;
 
     private final Reader reader;
-    private final Passwords passwords;
+    private final PasswordHasher passwords;
     private final LoginThrottle throttle;
     private final PasswordHashingPool pool;
     private final FailedLoginAudit audit;
@@ -40,7 +40,7 @@ public final class Logins {
      */
     public Logins(
             Reader reader,
-            Passwords passwords,
+            PasswordHasher passwords,
             LoginThrottle throttle,
             PasswordHashingPool pool,
             FailedLoginAudit audit,
@@ -83,7 +83,7 @@ public final class Logins {
         throttle.check(key, network);
         boolean right =
                 admin.map(a -> passwords.verify(password, a.spec().passwordHash()))
-                        .orElseGet(() -> passwords.verifyNobody(password));
+                        .orElseGet(() -> passwords.verifyDummy(password));
         if (!right) {
             throttle.failed(key, network);
             throw new ProblemException(
@@ -97,7 +97,7 @@ public final class Logins {
 
     /** Validates a new password and returns its hash. */
     String hash(String password) {
-        PasswordRule.check(password);
+        PasswordPolicy.check(password);
         return pool.run(() -> passwords.hash(password));
     }
 

@@ -18,7 +18,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,10 +30,10 @@ public final class SessionEndpoints {
 
     private final Desk desk;
     private final Logins logins;
-    private final Tokens tokens;
+    private final BearerTokens tokens;
 
     /** Creates the endpoints. */
-    public SessionEndpoints(Desk desk, Logins logins, Tokens tokens) {
+    public SessionEndpoints(Desk desk, Logins logins, BearerTokens tokens) {
         this.desk = desk;
         this.logins = logins;
         this.tokens = tokens;

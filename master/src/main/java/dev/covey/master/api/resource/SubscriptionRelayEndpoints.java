@@ -21,10 +21,10 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.Ids;
 import dev.covey.runtime.resource.Resources;
 import java.security.PublicKey;
@@ -79,11 +79,11 @@ public record SubscriptionRelayEndpoints(
         Resource<NodeSpec, NodeStatus> node = authenticate(request);
         PublicKey key = Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
         Resources resources = reader.local();
-        Authority authority = keys.get().authority();
-        CertificateOrder order =
+        CertificateAuthority authority = keys.get().authority();
+        CertificateTemplate order =
                 RelayCertificateOrder.of(resources, authority.clusterId(), node.id(), key);
         return new CertificateReply(
-                Pem.text(authority.issue(order, time.instant(), ids::secret)),
+                PemCodec.text(authority.issue(order, time.instant(), ids::secret)),
                 node.spec().publicAddress(),
                 resources.ownCluster().flatMap(cluster -> cluster.spec().acme()));
     }

@@ -1,6 +1,6 @@
 package dev.covey.master.api.server;
 
-import dev.covey.pki.tls.Peer;
+import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
 import java.net.Socket;
@@ -111,8 +111,8 @@ final class LimitedConnector extends ServerConnector {
         public void handshakeSucceeded(Event event) {
             if (belowTls(event.getEndPoint()) instanceof LimitedEndPoint endPoint) {
                 endPoint.node =
-                        Peer.of(event.getSSLEngine().getSession())
-                                .map(Peer::name)
+                        PeerIdentity.of(event.getSSLEngine().getSession())
+                                .map(PeerIdentity::name)
                                 .filter(name -> name.kind() == PeerName.Kind.NODE)
                                 .map(PeerName::id);
                 endPoint.node.ifPresent(_ -> endPoint.client.authenticated());

@@ -6,7 +6,7 @@ import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import java.time.Instant;
 import java.util.List;
 
@@ -25,7 +25,7 @@ public record JoinStringView(
                 resource.status().map(JoinStringStatus.class::cast).orElse(JoinStringStatus.NONE);
         var requests =
                 status.requests().stream()
-                        .map(each -> new JoinRequestView(each, Fingerprint.brief(each.keyPin())))
+                        .map(each -> new JoinRequestView(each, X509Fingerprint.brief(each.keyPin())))
                         .toList();
         return new JoinStringView(
                 ResourceHeader.of(resource),

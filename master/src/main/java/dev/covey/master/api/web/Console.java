@@ -3,7 +3,7 @@ package dev.covey.master.api.web;
 import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -144,7 +144,7 @@ public final class Console implements Function<Request, Response> {
                                         new Asset(
                                                 content,
                                                 read(name + ".gz"),
-                                                Digest.hex(content).substring(0, 32)));
+                                                Sha256Digests.hex(content).substring(0, 32)));
         read.ifPresent(asset -> assets.put(name, asset));
         return read;
     }

@@ -5,11 +5,11 @@ import dev.covey.kv.SnapshotCodec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.RandomSource;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.passphrase.PassphraseInput;
 import dev.covey.pki.passphrase.PassphraseOutput;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.x509.TrustBundle;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -33,7 +33,7 @@ import java.util.Arrays;
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
  */
-public record Archive(Origin origin, Authorities authorities, MasterKeys keys, KeySpace state) {
+public record Archive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
 
     private static final byte[] MAGIC = "covey backup 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST_PART = 1 << 20;
@@ -50,7 +50,7 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
     public record Origin(String cluster, String node, Instant savedAt, String version) {}
 
     /** Writes the backup to an existing, empty file. */
-    public void write(Path file, String passphrase, Randomness random) throws IOException {
+    public void write(Path file, String passphrase, RandomSource random) throws IOException {
         try (OutputStream raw = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
             raw.write(MAGIC);
             PassphraseOutput locked = new PassphraseOutput(raw, passphrase, random);
@@ -91,9 +91,9 @@ public record Archive(Origin origin, Authorities authorities, MasterKeys keys, K
 
     private static Archive read(DataInputStream in) throws IOException {
         Origin origin = Json.read(part(in), Origin.class);
-        Authorities authorities = Authorities.parse(text(part(in)));
-        MasterKeys keys = MasterKeys.parse(text(part(in)), authorities);
-        return new Archive(origin, authorities, keys, SnapshotCodec.read(in));
+        TrustBundle bundle = TrustBundle.parse(text(part(in)));
+        MasterKeys keys = MasterKeys.parse(text(part(in)), bundle);
+        return new Archive(origin, bundle, keys, SnapshotCodec.read(in));
     }
 
     private static byte[] part(DataInputStream in) throws IOException {

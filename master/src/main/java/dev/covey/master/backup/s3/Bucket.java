@@ -1,7 +1,7 @@
 package dev.covey.master.backup.s3;
 
 import dev.covey.master.backup.place.Place;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +55,7 @@ public record Bucket(Access access, String name, String prefix, InstantSource cl
     private static final int MOST_PAGES = 20;
     private static final int OK = 200;
     private static final byte[] GOT = {};
-    private static final String NOTHING = Digest.hex("");
+    private static final String NOTHING = Sha256Digests.hex("");
     private static final Pattern CODE = Pattern.compile("<Code>([A-Za-z0-9.]{1,64})</Code>");
 
     @Override

@@ -1,6 +1,6 @@
 package dev.covey.master.backup.s3;
 
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -48,7 +48,7 @@ record Signature(Access access, Instant at) {
                         bodyHash);
         String day = time.substring(0, 8);
         String scope = day + "/" + access.region() + "/s3/aws4_request";
-        String text = String.join("\n", METHOD, time, scope, Digest.hex(request));
+        String text = String.join("\n", METHOD, time, scope, Sha256Digests.hex(request));
         String signature = HexFormat.of().formatHex(sign(key(day), text));
         return Map.of(
                 "x-amz-content-sha256",

@@ -10,7 +10,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeRole;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.join.JoinSecret;
 import java.time.Duration;
 import java.util.Set;
@@ -53,10 +53,10 @@ public record CreateJoinString(
                 "witness alone, or worker, master, master,worker or observer",
                 roles);
         if (!cidr.isEmpty()) {
-            Cidr.parse(cidr);
+            CidrBlock.parse(cidr);
         }
         Expect.unlocked(moment.resources());
-        JoinSecret secret = JoinSecret.make(moment.ids()::secret);
+        JoinSecret secret = JoinSecret.generate(moment.ids()::secret);
         String id = moment.ids().id();
         ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now());
         JoinStringSpec spec =

@@ -13,7 +13,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Draft;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,9 +44,9 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
                             "too_many_tokens",
                             "Expected fewer than " + MOST + " tokens. Delete some first."));
         }
-        String token = new Tokens(moment.ids()::secret).api();
+        String token = new BearerTokens(moment.ids()::secret).api();
         ResourceMeta meta = moment.fresh(name);
-        String hash = Tokens.hash(token);
+        String hash = BearerTokens.hash(token);
         Draft draft = moment.draft();
         draft.create(meta, new TokenSpec(role, hash, moment.actor().name(), expiresAt));
         draft.put(SecretIndex.TOKEN.put(hash, meta.id()));

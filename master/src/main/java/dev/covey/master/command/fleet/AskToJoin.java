@@ -10,7 +10,7 @@ import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
-import dev.covey.pki.x509.Fingerprint;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.Draft;
 import dev.covey.runtime.resource.Ordered;
 import java.time.Instant;
@@ -101,6 +101,6 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
                         from(),
                         roles,
                         joiner.name().isEmpty() ? "" : " '" + joiner.name() + "'",
-                        Fingerprint.brief(joiner.keyPin()));
+                        X509Fingerprint.brief(joiner.keyPin()));
     }
 }

@@ -14,7 +14,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.pki.password.PasswordRule;
+import dev.covey.pki.password.PasswordPolicy;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -96,7 +96,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
     }
 
     private SealedSecret sealed(String row, String passphrase) {
-        PasswordRule.check(passphrase);
+        PasswordPolicy.check(passphrase);
         return seals.seal(row + BackupSchedule.PASSPHRASE, passphrase);
     }
 

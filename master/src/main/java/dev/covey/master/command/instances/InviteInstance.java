@@ -58,7 +58,7 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
                 moment.resources().need(Type.INSTANCE, instance);
         Draft draft = moment.draft();
         if (!old.spec().running()) {
-            JoinSecret secret = JoinSecret.make(moment.ids()::secret);
+            JoinSecret secret = JoinSecret.generate(moment.ids()::secret);
             JoinStringSpec string =
                     JoinStringSpec.withoutApproval(
                             Set.of(NodeRole.WORKER), secret.hash(), moment.now().plus(LIFE), 1, "");

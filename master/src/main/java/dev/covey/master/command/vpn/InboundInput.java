@@ -3,7 +3,7 @@ package dev.covey.master.command.vpn;
 import dev.covey.master.command.Labels;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Type;
-import dev.covey.pki.join.Cidr;
+import dev.covey.pki.join.CidrBlock;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record InboundInput(
     }
 
     private static void checkNetwork(String text) {
-        Cidr network = Cidr.parse("allowedNetworks", text);
+        CidrBlock network = CidrBlock.parse("allowedNetworks", text);
         FieldChecks.that(
                 !network.address().isLinkLocalAddress(),
                 "allowedNetworks",

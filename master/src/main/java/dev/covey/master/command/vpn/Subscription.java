@@ -3,8 +3,8 @@ package dev.covey.master.command.vpn;
 import dev.covey.master.command.Seals;
 import dev.covey.model.Key;
 import dev.covey.model.SealedSecret;
-import dev.covey.pki.keys.Uuids;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.keys.UuidGenerator;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.Ids;
 
 /**
@@ -19,10 +19,10 @@ public record Subscription(SealedSecret credential, SealedSecret token, String h
 
     /** New secrets for a user. */
     public static Subscription make(Key user, Seals seals, Ids ids) {
-        String token = new Tokens(ids::secret).subscription();
+        String token = new BearerTokens(ids::secret).subscription();
         return new Subscription(
-                seals.seal(user.specRow(), Uuids.make(ids::secret)),
+                seals.seal(user.specRow(), UuidGenerator.generate(ids::secret)),
                 seals.seal(user.specRow(), token),
-                Tokens.hash(token));
+                BearerTokens.hash(token));
     }
 }

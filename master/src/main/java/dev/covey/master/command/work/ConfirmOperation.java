@@ -11,7 +11,7 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 
 /**
  * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the
@@ -45,7 +45,7 @@ public record ConfirmOperation(String operation, String code, Seals seals) imple
                                                 "no_code_awaited",
                                                 "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
                                                         .formatted(old.name())));
-        boolean right = Digest.same(seals.open(old.key().specRow(), was.code()), code);
+        boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
         return Drafted.of(
                 moment.draft().update(old, old.spec().with(was.tried(right))),
                 old.key(),

@@ -9,7 +9,7 @@ import dev.covey.master.subscription.profile.Entry.Server;
 import dev.covey.master.subscription.profile.Profile;
 import dev.covey.master.subscription.qr.QrSvg;
 import dev.covey.model.UserStatus.State;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Page {
             "default-src 'none'; style-src 'sha256-"
                     + Base64.getEncoder()
                             .encodeToString(
-                                    Digest.sha256(Style.SHEET.getBytes(StandardCharsets.UTF_8)))
+                                    Sha256Digests.sha256(Style.SHEET.getBytes(StandardCharsets.UTF_8)))
                     + "'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private Page() {}

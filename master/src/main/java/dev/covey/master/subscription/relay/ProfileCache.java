@@ -3,12 +3,12 @@ package dev.covey.master.subscription.relay;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Digest;
-import dev.covey.pki.Randomness;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.SealKeys;
-import dev.covey.pki.seal.Sealer;
+import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class ProfileCache {
     private final Path directory;
     private final int capacity;
     private final InstantSource clock;
-    private final Randomness random;
+    private final RandomSource random;
 
     /** The revision at which each hash was last known to be valid, least recently saved first. */
     private final SequencedMap<String, Long> revisions = new LinkedHashMap<>();
@@ -54,13 +54,13 @@ public final class ProfileCache {
     private record SavedProfile(Instant savedAt, RelayedProfile profile) {}
 
     /** Opens the copies in a directory, which holds at most {@code capacity} of them. */
-    public ProfileCache(Path directory, int capacity, InstantSource clock, Randomness random) {
+    public ProfileCache(Path directory, int capacity, InstantSource clock, RandomSource random) {
         this.directory = directory;
         this.capacity = capacity;
         this.clock = clock;
         this.random = random;
         try {
-            SecretFile.ownDirectory(directory);
+            SecretFile.ensurePrivateDirectory(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 files.map(file -> String.valueOf(file.getFileName()))
                         .filter(FILE_NAME.asMatchPredicate())
@@ -83,7 +83,7 @@ public final class ProfileCache {
     }
 
     synchronized void put(String token, RelayedProfile profile, long revision) {
-        String hash = Tokens.hash(token);
+        String hash = BearerTokens.hash(token);
         if (read(token, REWRITE_AFTER).filter(old -> givesSameAccess(old, profile)).isPresent()) {
             return;
         }
@@ -130,12 +130,12 @@ public final class ProfileCache {
     }
 
     private Optional<RelayedProfile> read(String token, Duration maxAge) {
-        String hash = Tokens.hash(token);
+        String hash = BearerTokens.hash(token);
         if (!revisions.containsKey(hash)) {
             return Optional.empty();
         }
         try {
-            return SecretFile.readText(directory.resolve(hash), 2 * Sealer.MOST)
+            return SecretFile.readText(directory.resolve(hash), 2 * SecretSealer.MAX_BYTES)
                     .map(box -> sealer(token).open(hash, new SealedSecret(box)))
                     .map(json -> Json.read(json, SavedProfile.class))
                     .filter(saved -> saved.savedAt().plus(maxAge).isAfter(clock.instant()))
@@ -148,9 +148,9 @@ public final class ProfileCache {
     }
 
     /** A token has 142 random bits, so a plain hash is enough to derive a key. */
-    private Sealer sealer(String token) {
+    private SecretSealer sealer(String token) {
         var key =
-                new SecretKeySpec(Digest.sha256(Json.utf8("covey profile cache " + token)), "AES");
-        return new Sealer(new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
+                new SecretKeySpec(Sha256Digests.sha256(Json.utf8("covey profile cache " + token)), "AES");
+        return new SecretSealer(new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
     }
 }

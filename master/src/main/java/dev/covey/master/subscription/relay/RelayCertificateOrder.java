@@ -4,7 +4,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.resource.Resources;
@@ -28,7 +28,7 @@ public final class RelayCertificateOrder {
      * Returns the order for a node's public address. A node chooses that address when it joins, so
      * one that leads to a master is left out: browsers compare nothing but the host.
      */
-    public static CertificateOrder of(
+    public static CertificateTemplate of(
             Resources resources, String cluster, String node, PublicKey key) {
         String host = resources.need(Type.NODE, node).spec().publicAddress();
         Set<String> hosts =
@@ -36,7 +36,7 @@ public final class RelayCertificateOrder {
                         ? Set.of()
                         : Set.of(host);
         boolean address = IpAddress.is(host);
-        return new CertificateOrder(
+        return new CertificateTemplate(
                 new PeerName(cluster, PeerName.Kind.RELAY, node),
                 key,
                 address ? Set.of() : hosts,

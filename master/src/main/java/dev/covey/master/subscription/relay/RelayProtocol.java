@@ -4,7 +4,7 @@ import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
@@ -54,12 +54,12 @@ public final class RelayProtocol {
 
         /** Creates the request for a key. */
         public static CertificateRequest of(P256Key key) {
-            return new CertificateRequest(Pem.text(LABEL, SigningRequest.make(key)));
+            return new CertificateRequest(PemCodec.text(LABEL, SigningRequest.create(key)));
         }
 
         /** Returns the key after verifying that the sender holds it. */
         public PublicKey verifiedKey() {
-            List<byte[]> blocks = Pem.blocks(signingRequest, LABEL);
+            List<byte[]> blocks = PemCodec.blocks(signingRequest, LABEL);
             FieldChecks.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
             return SigningRequest.read(blocks.getFirst()).key();
         }

@@ -8,7 +8,7 @@ import dev.covey.master.subscription.relay.RelayProtocol.CheckReply;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupReply;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupRequest;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.token.BearerTokens;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class SubscriptionRelay {
     /** Answers GET; for HEAD the caller leaves out the body. */
     public Answer answer(SubscriptionRequest request) {
         String token = request.token();
-        if (!Tokens.isSubscription(token)) {
+        if (!BearerTokens.isSubscription(token)) {
             return Answer.notFound();
         }
         Optional<LookupReply> reply = lookup(token);
@@ -50,7 +50,7 @@ public final class SubscriptionRelay {
         if (profile.isPresent() && !profile.get().servers().isEmpty()) {
             cache.put(token, profile.get(), reply.get().revision());
         } else {
-            cache.remove(Tokens.hash(token));
+            cache.remove(BearerTokens.hash(token));
         }
         return profile.map(found -> render(request, found.toProfile())).orElseGet(Answer::notFound);
     }

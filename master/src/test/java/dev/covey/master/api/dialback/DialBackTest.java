@@ -31,7 +31,7 @@ final class DialBackTest {
     private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("198.51.100.7");
 
     private final Tasks tasks = new Tasks("dial");
-    private final DialProof proof = DialProof.make(Ids.secure()::secret);
+    private final DialProof proof = DialProof.generate(Ids.secure()::secret);
     private final DialBack dialBack = new DialBack(tasks, Ids.secure(), Clock.system());
     private final List<ServerSocket> doors = new ArrayList<>();
     private final AtomicInteger visits = new AtomicInteger();
@@ -91,7 +91,7 @@ final class DialBackTest {
     @Test
     void theMachineThatAskedIsKnownAndNoOtherIs() throws IOException {
         int mine = own(proof);
-        int another = own(DialProof.make(Ids.secure()::secret));
+        int another = own(DialProof.generate(Ids.secure()::secret));
         int mute = door(visitor -> assertThat(visitor.getInputStream().readNBytes(33)).hasSize(32));
         int chatty = door(visitor -> visitor.getOutputStream().write(new byte[5000]));
         assertThat(dial(HERE, "127.0.0.1", mine, another, mute, chatty, closed()))

@@ -1,14 +1,14 @@
 package dev.covey.master.api.server;
 
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.identity.Credentials;
-import dev.covey.pki.tls.DatedTrust;
-import dev.covey.pki.tls.LiveCredentials;
-import dev.covey.pki.tls.LiveKeys;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
-import dev.covey.pki.tls.Tls;
-import dev.covey.pki.x509.Authorities;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -24,23 +24,23 @@ import javax.net.ssl.SSLSocket;
 /** Both sides of TLS under an authority that exists for one test. */
 final class TestTls {
 
-    private final Authority authority =
-            Authority.make("crowd", Instant.now(), Ids.secure()::secret);
-    private final Authorities trusted = Authorities.of(authority.certificate());
+    private final CertificateAuthority authority =
+            CertificateAuthority.create("crowd", Instant.now(), Ids.secure()::secret);
+    private final TrustBundle trusted = TrustBundle.of(authority.certificate());
 
     SSLContext server() {
-        P256Key key = P256Key.make();
-        CertificateOrder order =
-                new CertificateOrder(
+        P256Key key = P256Key.generate();
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server("crowd", "m1"),
                         key.publicKey(),
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofHours(1));
         var leaf = authority.issue(order, Instant.now(), Ids.secure()::secret);
-        return Tls.context(
-                new LiveKeys(new LiveCredentials(new Credentials(key.privateKey(), leaf))),
-                new DatedTrust(
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
+                new HttpsTrustManager(
                         () -> trusted,
                         Set.of(PeerName.Kind.NODE),
                         _ -> MemberPolicy.allowed(),
@@ -49,7 +49,7 @@ final class TestTls {
 
     Socket client(Socket plain, String protocol) throws IOException {
         SSLContext context =
-                Tls.context(null, DatedTrust.ofServers(() -> trusted, InstantSource.system()));
+                TlsContexts.context(null, HttpsTrustManager.ofServers(() -> trusted, InstantSource.system()));
         SSLSocket socket =
                 (SSLSocket)
                         context.getSocketFactory()

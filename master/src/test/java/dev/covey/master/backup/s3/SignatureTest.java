@@ -2,7 +2,7 @@ package dev.covey.master.backup.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.net.URI;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class SignatureTest {
         URI uri = URI.create(EXAMPLE.endpoint() + "/?" + query);
         var headers =
                 new Signature(EXAMPLE, Instant.parse("2013-05-24T00:00:00Z"))
-                        .headers("GET", uri, Digest.hex(""));
+                        .headers("GET", uri, Sha256Digests.hex(""));
         assertThat(headers.get("Authorization")).endsWith("Signature=" + signature);
         assertThat(EXAMPLE.toString()).doesNotContain("wJalr");
     }

@@ -11,12 +11,12 @@ import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.pki.Randomness;
-import dev.covey.pki.ca.Authority;
-import dev.covey.pki.ca.CertificateOrder;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.pki.x509.Pem;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.control.EngineBench;
 import dev.covey.runtime.ids.SeededIds;
 import dev.covey.runtime.resource.Draft;
@@ -36,7 +36,7 @@ final class OrdersControllerTest {
 
     private static final String ISSUER = "019a0000-0000-7000-8000-000000000001";
 
-    private final Randomness chance = new SeededIds(1)::secret;
+    private final RandomSource chance = new SeededIds(1)::secret;
     private final EngineBench bench = new EngineBench(new OrdersController());
 
     @BeforeEach
@@ -69,11 +69,11 @@ final class OrdersControllerTest {
     /** It lives for ten days. */
     private void issued(String... names) {
         Instant now = bench.clock.instant();
-        Authority service = Authority.make(ISSUER, now, chance);
-        CertificateOrder order =
-                new CertificateOrder(
+        CertificateAuthority service = CertificateAuthority.create(ISSUER, now, chance);
+        CertificateTemplate order =
+                new CertificateTemplate(
                         PeerName.server(ISSUER, "masters"),
-                        P256Key.make().publicKey(),
+                        P256Key.generate().publicKey(),
                         Set.of(names),
                         Set.of(),
                         Duration.ofDays(10));
@@ -81,7 +81,7 @@ final class OrdersControllerTest {
                 new PublicCertificate(
                         SERVICE,
                         List.of(names),
-                        Pem.text(service.issue(order, now, chance)),
+                        PemCodec.text(service.issue(order, now, chance)),
                         Seed.sealed("key"),
                         Seed.sealed("account"));
         bench.seed.commit(new Draft(bench.store.view()).put(certificate.put()));

@@ -65,7 +65,7 @@ class TrafficTest {
         site.start();
         byte[] scalar = new byte[32];
         new Random(6).nextBytes(scalar);
-        RealityKeys keys = RealityKeys.make(_ -> scalar);
+        RealityKeys keys = RealityKeys.generate(_ -> scalar);
         int port = freePort();
         start(xray, "run", "-c", write("server.json", server(port, keys.privateKey())));
         Target target = new Target("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);

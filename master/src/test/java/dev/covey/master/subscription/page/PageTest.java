@@ -10,7 +10,7 @@ import dev.covey.master.subscription.profile.Profile;
 import dev.covey.master.subscription.profile.ProfileUrls;
 import dev.covey.master.subscription.profile.Target;
 import dev.covey.model.UserStatus.State;
-import dev.covey.pki.Digest;
+import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -82,7 +82,7 @@ class PageTest {
         String style = html.replaceAll("(?s).*<style>(.*)</style>.*", "$1");
         String hash =
                 Base64.getEncoder()
-                        .encodeToString(Digest.sha256(style.getBytes(StandardCharsets.UTF_8)));
+                        .encodeToString(Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
 
         assertThat(Page.POLICY).startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
         assertThat(html).doesNotContain("style=").doesNotContain("<script").doesNotContain("src=");

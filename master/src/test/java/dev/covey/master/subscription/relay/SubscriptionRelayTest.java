@@ -15,8 +15,8 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.CertificateOrder;
-import dev.covey.pki.token.Tokens;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.Ids;
@@ -80,7 +80,7 @@ final class SubscriptionRelayTest {
     }
 
     private Path file(int user) {
-        return directory.resolve(Tokens.hash(Village.token(user)));
+        return directory.resolve(BearerTokens.hash(Village.token(user)));
     }
 
     private void assertSameAsMaster(String format) {
@@ -191,9 +191,9 @@ final class SubscriptionRelayTest {
         assertThat(order().dnsNames()).isEmpty();
     }
 
-    private CertificateOrder order() {
+    private CertificateTemplate order() {
         return RelayCertificateOrder.of(
-                new Resources(village.store.view()), "village", "w1", P256Key.make().publicKey());
+                new Resources(village.store.view()), "village", "w1", P256Key.generate().publicKey());
     }
 
     private Map<String, String> headersAt(String host) {

@@ -1,0 +1,41 @@
+package dev.covey.pki;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** Computes SHA-256 digests and compares secrets in constant time. */
+public final class Sha256Digests {
+
+    private Sha256Digests() {}
+
+    /** SHA-256 of the parts, one after another: 32 bytes. */
+    public static byte[] sha256(byte[]... parts) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (byte[] part : parts) {
+                digest.update(part);
+            }
+            return digest.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** SHA-256 as 64 lower-case hexadecimal digits. */
+    public static String hex(byte[] content) {
+        return HexFormat.of().formatHex(sha256(content));
+    }
+
+    /** SHA-256 of a text's UTF-8 bytes as 64 lower-case hexadecimal digits. */
+    public static String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Compares two strings in constant time. */
+    public static boolean constantTimeEquals(String one, String other) {
+        return MessageDigest.isEqual(
+                one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.covey.pki.join;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.pki.x509.IpAddress;
+import java.net.InetAddress;
+
+/**
+ * An IP address range in CIDR notation (RFC 4632, RFC 4291 2.3), such as {@code 10.0.0.0/8} or
+ * {@code 2001:db8::/32}. A bare address is a range of one.
+ *
+ * @param bits the prefix length
+ */
+public record CidrBlock(InetAddress address, int bits) {
+
+    private static final String EXPECTED = "an address range such as 10.0.0.0/8 or 2001:db8::/32";
+
+    public CidrBlock {
+        FieldChecks.range("cidr", bits, 0, address.getAddress().length * 8L);
+    }
+
+    /** Parses a range, reporting errors for the field {@code cidr}. */
+    public static CidrBlock parse(String text) {
+        return parse("cidr", text);
+    }
+
+    /** Parses a range, reporting errors for the given field. */
+    public static CidrBlock parse(String field, String text) {
+        FieldChecks.text(field, text, 1, 64);
+        int slash = text.indexOf('/');
+        String head = slash < 0 ? text : text.substring(0, slash);
+        FieldChecks.that(IpAddress.is(head), field, EXPECTED, text);
+        InetAddress address = InetAddress.ofLiteral(head);
+        if (slash < 0) {
+            return new CidrBlock(address, address.getAddress().length * 8);
+        }
+        String tail = text.substring(slash + 1);
+        FieldChecks.that(
+                tail.matches("0|[1-9][0-9]{0,2}")
+                        && Integer.parseInt(tail) <= address.getAddress().length * Byte.SIZE,
+                field,
+                EXPECTED,
+                text);
+        return new CidrBlock(address, Integer.parseInt(tail));
+    }
+
+    /** Returns whether the range has exactly one address. */
+    public boolean isSingleAddress() {
+        return bits == address.getAddress().length * Byte.SIZE;
+    }
+
+    /** True if the address is in the range; an address of the other family never is. */
+    public boolean contains(InetAddress other) {
+        byte[] own = address.getAddress();
+        byte[] given = other.getAddress();
+        if (own.length != given.length) {
+            return false;
+        }
+        for (int i = 0; i < bits; i++) {
+            int mask = 0x80 >> (i & 7);
+            if ((own[i >> 3] & mask) != (given[i >> 3] & mask)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public String toString() {
+        return address.getHostAddress() + "/" + bits;
+    }
+}

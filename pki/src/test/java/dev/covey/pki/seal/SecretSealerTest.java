@@ -1,0 +1,82 @@
+package dev.covey.pki.seal;
+
+import static dev.covey.pki.TestTrust.RANDOM;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.model.SealedSecret;
+import dev.covey.pki.ProblemAssertions;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SecretSealerTest {
+
+    private static final String PLACE = "r/user/u1#credential";
+
+    private final SealKeys keys = SealKeys.generate(RANDOM);
+    private final SecretSealer sealer = new SecretSealer(keys, RANDOM);
+
+    @Test
+    void aSealedSecretOpensInItsPlaceOnly() {
+        SealedSecret box = sealer.seal(PLACE, "secret");
+        assertThat(sealer.openText(PLACE, box)).isEqualTo("secret");
+        assertThat(ProblemAssertions.code(() -> sealer.open("r/user/u2#credential", box)))
+                .isEqualTo("seal_broken");
+        assertThat(sealer.seal(PLACE, "secret")).isNotEqualTo(box);
+        assertThat(box.toString()).doesNotContain(box.box());
+    }
+
+    @Test
+    void otherKeysDoNotOpenIt() {
+        SealedSecret box = sealer.seal(PLACE, "secret");
+        SecretSealer other = new SecretSealer(SealKeys.generate(RANDOM), RANDOM);
+        assertThat(ProblemAssertions.code(() -> other.open(PLACE, box))).isEqualTo("seal_broken");
+    }
+
+    @Test
+    void aChangedBoxIsRefusedWhereverItWasChanged() {
+        byte[] box = Base64.getUrlDecoder().decode(sealer.seal(PLACE, "secret").box());
+        for (int i = 0; i < box.length; i++) {
+            byte[] broken = box.clone();
+            broken[i] ^= 1;
+            SealedSecret sealed = new SealedSecret(Base64.getUrlEncoder().encodeToString(broken));
+            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, sealed))).isEqualTo("seal_broken");
+        }
+        for (String text : List.of("", "A", "!!!", "A".repeat(1_000_000))) {
+            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, new SealedSecret(text))))
+                    .isEqualTo("seal_broken");
+        }
+    }
+
+    @Test
+    void keysRotateWhileOldBoxesStillOpen() {
+        SealedSecret old = sealer.seal(PLACE, "secret");
+        SealKeys two = keys.rotated(RANDOM);
+        SecretSealer next = new SecretSealer(two, RANDOM);
+        assertThat(next.openText(PLACE, old)).isEqualTo("secret");
+        assertThat(next.newest(PLACE, old)).isFalse();
+        SealedSecret again = next.seal(PLACE, next.open(PLACE, old));
+        assertThat(next.newest(PLACE, again)).isTrue();
+        SecretSealer last = new SecretSealer(two.newestOnly(), RANDOM);
+        assertThat(last.openText(PLACE, again)).isEqualTo("secret");
+        assertThat(ProblemAssertions.code(() -> last.open(PLACE, old))).isEqualTo("seal_broken");
+    }
+
+    @Test
+    void keysSurviveWritingAndPrintNothing() {
+        SealKeys two = keys.rotated(RANDOM);
+        assertThat(SealKeys.parse("other text\n" + two.pem())).isEqualTo(two);
+        String secret = Base64.getEncoder().encodeToString(keys.newest().secret().getEncoded());
+        assertThat(two.toString()).doesNotContain(secret.substring(0, 12));
+        for (String text : List.of("", keys.pem() + keys.pem(), keys.pem().substring(40))) {
+            assertThat(ProblemAssertions.code(() -> SealKeys.parse(text))).isEqualTo("seal_keys_unreadable");
+        }
+    }
+
+    @Test
+    void aSecretBeyondTheBoundIsAnErrorOfTheProgram() {
+        assertThatThrownBy(() -> sealer.seal(PLACE, new byte[SecretSealer.MAX_BYTES + 1]))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+}
