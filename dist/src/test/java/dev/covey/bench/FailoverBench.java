@@ -2,7 +2,7 @@ package dev.covey.bench;
 
 import dev.covey.cli.client.Refusal;
 import dev.covey.dist.lab.Shell;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class FailoverBench {
 
     void run() throws IOException {
         try (ThreeMasters masters = new ThreeMasters();
-                Tasks tasks = new Tasks("client")) {
+                TaskRunner tasks = new TaskRunner("client")) {
             Runnable writer = masters.writer(1, "anna");
             tasks.every(Duration.ofMillis(10), () -> write(writer));
             measure(

@@ -3,7 +3,7 @@ package dev.covey.bench;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -133,7 +133,7 @@ final class Program {
                 process.destroyForcibly();
                 throw failed(command);
             }
-            Tasks.pause(Duration.ofMillis(2));
+            TaskRunner.pause(Duration.ofMillis(2));
         }
         return new Node(process, (System.nanoTime() - began) / 1e6);
     }

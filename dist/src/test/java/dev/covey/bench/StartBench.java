@@ -1,6 +1,6 @@
 package dev.covey.bench;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class StartBench {
     private void running(Program.Home home, String how, List<String> launcher) throws IOException {
         try (Program.Node server = home.up();
                 Program.Node worker = home.worker()) {
-            Tasks.pause(Duration.ofMillis(SETTLED_MILLIS));
+            TaskRunner.pause(Duration.ofMillis(SETTLED_MILLIS));
             tell("memory/server/" + how, server.memory() / MIB, "MiB", Aim.atMost(220));
             findings.tell(Figure.free("memory/all/" + how, server.memoryOfAll() / MIB, "MiB"));
             tell("memory/worker/" + how, worker.memory() / MIB, "MiB", Aim.atMost(80));

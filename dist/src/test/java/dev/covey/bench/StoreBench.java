@@ -1,6 +1,6 @@
 package dev.covey.bench;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ record StoreBench(Findings findings) {
         long began = System.nanoTime();
         long end = began + Duration.ofSeconds(findings.times(5, 12)).toNanos();
         AtomicLong done = new AtomicLong();
-        try (Tasks tasks = new Tasks("clients")) {
+        try (TaskRunner tasks = new TaskRunner("clients")) {
             writers.stream()
                     .map(
                             writer ->

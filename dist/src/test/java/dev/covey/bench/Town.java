@@ -7,7 +7,7 @@ import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Lab;
 import dev.covey.dist.lab.Running;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -88,7 +88,7 @@ final class Town implements AutoCloseable {
             if (System.nanoTime() - began > BOUND.toNanos()) {
                 throw new IllegalStateException("Expected it to be so within " + BOUND);
             }
-            Tasks.pause(Duration.ofMillis(5));
+            TaskRunner.pause(Duration.ofMillis(5));
         }
     }
 

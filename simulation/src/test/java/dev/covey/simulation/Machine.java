@@ -3,8 +3,8 @@ package dev.covey.simulation;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.client.Client;
 import dev.covey.simulation.master.Master;
 import dev.covey.simulation.network.Connection;
@@ -67,7 +67,7 @@ public final class Machine {
                 new Hardware(
                         name,
                         clock,
-                        new SeededIds(world.seed() ^ name.hashCode()),
+                        new SeededIdGenerator(world.seed() ^ name.hashCode()),
                         disk,
                         core,
                         dock,
@@ -197,7 +197,7 @@ public final class Machine {
         Connection connection =
                 new Connection(
                         world.network(),
-                        new Caller(name, Seed.pin(name), name + ".example"),
+                        new Caller(name, ResourceSeeder.pin(name), name + ".example"),
                         new Connection.End(name, from),
                         to,
                         listener);

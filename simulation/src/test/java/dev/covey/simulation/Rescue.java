@@ -9,9 +9,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.KeySpaceView;
 import java.util.List;
 import java.util.Objects;
@@ -26,10 +26,10 @@ public final class Rescue {
     private static final int MOST = 1000;
 
     private final World world;
-    private final Ids ids;
+    private final IdGenerator ids;
     private @Nullable KeySpace saved;
 
-    Rescue(World world, Ids ids) {
+    Rescue(World world, IdGenerator ids) {
         this.world = world;
         this.ids = ids;
     }
@@ -70,7 +70,7 @@ public final class Rescue {
                                 .map(Rescue::lost)
                                 .toList();
         return new Recovery(
-                Incarnation.of(old) + 1,
+                StoreIncarnation.of(old) + 1,
                 survivor.clock().instant(),
                 "root@" + survivor.name(),
                 survivor.name(),

@@ -9,10 +9,10 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.chronicle.Names;
@@ -93,8 +93,8 @@ public final class Simulation {
         this.lines = new RowLines(chronicle, names);
         this.history = new StoreHistory(lines);
         group.lead(masters.getFirst());
-        this.orders = new Orders(new SeededIds(seed));
-        this.rescue = new Rescue(world, new SeededIds(seed));
+        this.orders = new Orders(new SeededIdGenerator(seed));
+        this.rescue = new Rescue(world, new SeededIdGenerator(seed));
         this.client =
                 new Client(
                         new Client.Surroundings(
@@ -139,8 +139,8 @@ public final class Simulation {
     }
 
     /** Writes what is there before anything runs. */
-    public Seed seed() {
-        return new Seed(store());
+    public ResourceSeeder seed() {
+        return new ResourceSeeder(store());
     }
 
     /** Writes an image before anything runs; the first one brings a flavor. */
@@ -170,9 +170,9 @@ public final class Simulation {
                                 LaunchSettings.NONE));
     }
 
-    /** A draft of plain rows for {@link Seed#commit}. */
-    public Draft draft() {
-        return new Draft(store().view());
+    /** A draft of plain rows for {@link ResourceSeeder#commit}. */
+    public TransactionBuilder draft() {
+        return new TransactionBuilder(store().view());
     }
 
     private MemoryStore store() {

@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.simulation.chronicle.RowLines;
@@ -52,7 +52,7 @@ final class StoreHistory {
                 "",
                 batch -> {
                     switch (batch) {
-                        case Batch.Changes changes -> {
+                        case WatchBatch.Changes changes -> {
                             if (changes.revision() <= last[0]) {
                                 breaches.add(member + " went back to " + changes.revision());
                             }
@@ -60,14 +60,14 @@ final class StoreHistory {
                             seen(member, changes);
                         }
                         // A new incarnation has no history.
-                        case Batch.Compacted(long floor) -> follow(member, store, floor);
-                        case Batch.CutOff _ -> breaches.add(member + " cut off its watch");
-                        case Batch.Bookmark _ -> {}
+                        case WatchBatch.Compacted(long floor) -> follow(member, store, floor);
+                        case WatchBatch.CutOff _ -> breaches.add(member + " cut off its watch");
+                        case WatchBatch.Bookmark _ -> {}
                     }
                 });
     }
 
-    private void seen(String member, Batch.Changes changes) {
+    private void seen(String member, WatchBatch.Changes changes) {
         List<RowChange> rows = changes.rows();
         List<RowChange> known = revisions.putIfAbsent(changes.revision(), rows);
         if (known != null && !known.equals(rows)) {

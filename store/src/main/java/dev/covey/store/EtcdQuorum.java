@@ -2,12 +2,12 @@ package dev.covey.store;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.peer.PeerDirectory;
 import dev.covey.store.peer.PeerNetwork;
@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Changes etcd's membership, one change at a time, and refuses what would lose the quorum. */
-final class EtcdQuorum implements Quorum {
+final class EtcdQuorum implements QuorumMembership {
 
     private static final int MAX_MEMBERS = 15;
     private static final Duration POLL = Duration.ofMillis(10);
@@ -38,7 +38,7 @@ final class EtcdQuorum implements Quorum {
     private final PeerNetwork peers;
     private final PeerDirectory directory;
     private final LeadershipTracker leadership;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final AtomicBoolean changing = new AtomicBoolean();
     private volatile CompletableFuture<Boolean> transfer = CompletableFuture.completedFuture(true);
@@ -48,7 +48,7 @@ final class EtcdQuorum implements Quorum {
             PeerNetwork peers,
             PeerDirectory directory,
             LeadershipTracker leadership,
-            Tasks tasks,
+            TaskRunner tasks,
             Clock clock) {
         this.local = local;
         this.peers = peers;
@@ -62,10 +62,10 @@ final class EtcdQuorum implements Quorum {
     public QuorumView view() {
         boolean busy = changing.get();
         MemberStatus own = local.status();
-        List<Member> members =
+        List<QuorumMember> members =
                 own.getMembersMap().keySet().stream()
                         .map(node -> member(node, own))
-                        .sorted(Comparator.comparing(Member::seat).thenComparing(Member::node))
+                        .sorted(Comparator.comparing(QuorumMember::seat).thenComparing(QuorumMember::node))
                         .toList();
         return new QuorumView(
                 local.node(),
@@ -77,12 +77,12 @@ final class EtcdQuorum implements Quorum {
                 busy);
     }
 
-    private Member member(String node, MemberStatus own) {
+    private QuorumMember member(String node, MemberStatus own) {
         PeerState peer = peers.state(node);
         boolean self = node.equals(local.node());
-        return new Member(
+        return new QuorumMember(
                 new PeerSpec(node, directory.addresses(node)),
-                own.getMembersOrThrow(node).getLearner() ? Seat.LEARNER : Seat.VOTER,
+                own.getMembersOrThrow(node).getLearner() ? VotingRole.LEARNER : VotingRole.VOTER,
                 node.equals(own.getLeader()),
                 OptionalLong.of(
                         self ? 0 : Math.max(0, own.getCommitted() - peer.status().getApplied())),
@@ -197,7 +197,7 @@ final class EtcdQuorum implements Quorum {
                     () -> {
                         local.refresh();
                         leadership.step();
-                        return leadership.standing().leader().equals(Optional.of(node));
+                        return leadership.leadershipState().leader().equals(Optional.of(node));
                     })) {
                 throw new ProblemException(
                         new Problem.Unavailable(
@@ -230,7 +230,7 @@ final class EtcdQuorum implements Quorum {
                     || clock.since(since).compareTo(local.record.electionTimeout()) > 0) {
                 return false;
             }
-            Tasks.pause(POLL);
+            TaskRunner.pause(POLL);
         }
         return true;
     }

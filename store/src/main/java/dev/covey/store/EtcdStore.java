@@ -4,22 +4,22 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Watch;
-import dev.covey.runtime.store.Watches;
-import dev.covey.runtime.task.Loop;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchRegistry;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
@@ -51,8 +51,8 @@ public final class EtcdStore implements Store, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
-    private final Tasks tasks = new Tasks("store");
-    private final Watches watches = new Watches(this::keys, tasks);
+    private final TaskRunner tasks = new TaskRunner("store");
+    private final WatchRegistry registry = new WatchRegistry(this::keys, tasks);
     private final CompletableFuture<Problem> ended = new CompletableFuture<>();
     private final Clock clock;
     private final SocketDirectory sockets;
@@ -63,8 +63,8 @@ public final class EtcdStore implements Store, AutoCloseable {
     private final LinearizableReader reader;
     private final LeadershipTracker leadership;
     private final EtcdQuorum quorum;
-    private final Loop control;
-    private final Loop mirroring;
+    private final StepLoop control;
+    private final StepLoop mirroring;
     private long settledAt;
 
     /**
@@ -72,7 +72,7 @@ public final class EtcdStore implements Store, AutoCloseable {
      *
      * @throws ProblemException if the etcd program is missing
      */
-    public EtcdStore(StoreConfig config, PeerDirectory directory, Clock clock, Ids ids) {
+    public EtcdStore(StoreConfig config, PeerDirectory directory, Clock clock, IdGenerator ids) {
         this.clock = clock;
         settledAt = clock.nanos();
         StoreDirectory files = new StoreDirectory(config.directory());
@@ -86,8 +86,8 @@ public final class EtcdStore implements Store, AutoCloseable {
         local =
                 new LocalMember(
                         config, ids.id(), record, client, new Mirror(client, this::advancedFrom));
-        control = new Loop("store", this::control, clock);
-        mirroring = new Loop("store-mirror", _ -> mirror(), clock);
+        control = new StepLoop("store", this::control, clock);
+        mirroring = new StepLoop("store-mirror", _ -> mirror(), clock);
         peers = new PeerNetwork(local, directory, sockets, control::wake, clock);
         supervisor = new EtcdSupervisor(local, peers, process, clock, ids);
         election = new FastElection(local, peers);
@@ -110,7 +110,7 @@ public final class EtcdStore implements Store, AutoCloseable {
                 && trouble().isEmpty()
                 && local.record.membership().catchUpTo() == 0
                 && clock.since(since).compareTo(START_TIMEOUT) < 0) {
-            Tasks.pause(UNSETTLED_POLL);
+            TaskRunner.pause(UNSETTLED_POLL);
         }
         String damage =
                 new StoreDirectory(local.config.directory()).hasData()
@@ -153,7 +153,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
         if (local.leader().isPresent()
                 && leadership
-                        .standing()
+                        .leadershipState()
                         .leader()
                         .filter(node -> !peers.state(node).isDown())
                         .isPresent()) {
@@ -183,7 +183,7 @@ public final class EtcdStore implements Store, AutoCloseable {
     }
 
     private void advancedFrom(long revision) {
-        watches.advancedFrom(revision);
+        registry.advancedFrom(revision);
         if (keys().modRevision(LeaderClaim.KEY) > revision) {
             control.wake();
         }
@@ -194,32 +194,32 @@ public final class EtcdStore implements Store, AutoCloseable {
     }
 
     @Override
-    public View view() {
+    public StoreView view() {
         return new KeySpaceView(keys());
     }
 
     @Override
-    public CompletionStage<View> confirmedView() {
+    public CompletionStage<StoreView> confirmedView() {
         return reader.read().whenCompleteAsync((_, _) -> {}, tasks::deliver).thenApply(_ -> view());
     }
 
     @Override
-    public CompletionStage<Outcome> commit(Transaction transaction) {
+    public CompletionStage<CommitOutcome> commit(StoreTransaction transaction) {
         return quorum.transferEnded().thenCompose(_ -> submit(transaction));
     }
 
-    private CompletionStage<Outcome> submit(Transaction transaction) {
+    private CompletionStage<CommitOutcome> submit(StoreTransaction transaction) {
         Optional<LeaderClaim> claim = leadership.claim();
         if (claim.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    new Outcome.NotLeader(leadership.standing().leader()));
+                    new CommitOutcome.NotLeader(leadership.leadershipState().leader()));
         }
         PreparedTransaction prepared = new PreparedTransaction(transaction, claim.get(), keys());
-        Optional<Outcome> early = prepared.earlyOutcome();
+        Optional<CommitOutcome> early = prepared.earlyOutcome();
         if (early.isPresent()) {
             return CompletableFuture.completedFuture(early.get());
         }
-        Outcome unknown = new Outcome.Unknown(Optional.ofNullable(transaction.requestId()));
+        CommitOutcome unknown = new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
         return local.client
                 .txn(prepared.txn())
                 .thenCompose(response -> outcome(prepared, response))
@@ -227,7 +227,7 @@ public final class EtcdStore implements Store, AutoCloseable {
                         (outcome, failure) -> failure == null ? outcome : unknown, tasks::deliver);
     }
 
-    private CompletionStage<Outcome> outcome(
+    private CompletionStage<CommitOutcome> outcome(
             PreparedTransaction prepared, Rpc.TxnResponse response) {
         long revision = response.getHeader().getRevision();
         return local.mirror
@@ -235,22 +235,22 @@ public final class EtcdStore implements Store, AutoCloseable {
                 .thenApply(
                         keys ->
                                 response.getSucceeded()
-                                        ? new Outcome.Done(revision, false)
+                                        ? new CommitOutcome.Done(revision, false)
                                         : prepared.explainFailure(keys));
     }
 
     @Override
-    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
-        return watches.open(keys, after, consumer);
+    public StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
+        return registry.open(keys, after, consumer);
     }
 
     @Override
-    public Leadership leadership() {
+    public StoreLeadership leadership() {
         return leadership;
     }
 
     /** Returns the membership of the database. */
-    public Quorum quorum() {
+    public QuorumMembership quorum() {
         return quorum;
     }
 
@@ -285,7 +285,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         try {
             quorum.transferLeadership(successor.get()).toCompletableFuture().join();
             // Standbys forward requests here until their next poll.
-            Tasks.pause(POLL.multipliedBy(2));
+            TaskRunner.pause(POLL.multipliedBy(2));
         } catch (CompletionException e) {
             LOG.info("no other master took over: {}", e.getMessage());
         }
@@ -304,7 +304,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         leadership.step();
         local.mirror.failWaiters();
         reader.close();
-        watches.close();
+        registry.close();
         tasks.close();
         sockets.close();
     }

@@ -1,8 +1,8 @@
 package dev.covey.store;
 
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.task.Backoff;
+import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;
@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 final class EtcdSupervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EtcdSupervisor.class);
-    private static final Backoff RESTART =
-            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final ExponentialBackoff RESTART =
+            new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int CRASHES_UNTIL_DAMAGED = 4;
@@ -36,7 +36,7 @@ final class EtcdSupervisor {
     private final EtcdProcess process;
     private final StoreDirectory directory;
     private final Clock clock;
-    private final Ids ids;
+    private final IdGenerator ids;
     private long startedAt;
     private long answeredAt;
     private long ledAt;
@@ -46,7 +46,7 @@ final class EtcdSupervisor {
     private volatile String trouble = "";
 
     EtcdSupervisor(
-            LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, Ids ids) {
+            LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, IdGenerator ids) {
         this.local = local;
         this.peers = peers;
         this.process = process;

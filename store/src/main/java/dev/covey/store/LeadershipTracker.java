@@ -3,11 +3,11 @@ package dev.covey.store;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Standing;
-import dev.covey.runtime.store.Standings;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.LeadershipNotifier;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.peer.PeerNetwork;
 import dev.covey.store.proto.MemberStatus;
 import dev.covey.store.proto.Rpc;
@@ -21,24 +21,24 @@ import java.util.function.Consumer;
  * LeaderClaim}. A master that loses leadership, however briefly, never reuses that claim.
  * Thread-safe.
  */
-final class LeadershipTracker implements Leadership {
+final class LeadershipTracker implements StoreLeadership {
 
     private final LocalMember local;
     private final PeerNetwork peers;
     private final LinearizableReader reader;
-    private final Tasks tasks;
-    private final Standings standings;
+    private final TaskRunner tasks;
+    private final LeadershipNotifier notifier;
     private volatile Optional<LeaderClaim> held = Optional.empty();
-    private volatile Standing standing = Standing.NONE;
+    private volatile LeadershipState leadershipState = LeadershipState.NONE;
     private CompletableFuture<?> claiming = CompletableFuture.completedFuture(true);
 
     LeadershipTracker(
-            LocalMember local, PeerNetwork peers, LinearizableReader reader, Tasks tasks) {
+            LocalMember local, PeerNetwork peers, LinearizableReader reader, TaskRunner tasks) {
         this.local = local;
         this.peers = peers;
         this.reader = reader;
         this.tasks = tasks;
-        this.standings = new Standings(this::standing, tasks);
+        this.notifier = new LeadershipNotifier(this::leadershipState, tasks);
     }
 
     /** Returns the claim under which this master is active. */
@@ -65,10 +65,10 @@ final class LeadershipTracker implements Leadership {
             // A master whose own etcd is down or being replaced can still forward requests.
             active = peers.leader().filter(peer -> !peer.getWitness()).map(MemberStatus::getLeader);
         }
-        Standing next = new Standing(role(), held.map(LeaderClaim::epoch), active);
-        if (!next.equals(standing)) {
-            standing = next;
-            standings.changed();
+        LeadershipState next = new LeadershipState(role(), held.map(LeaderClaim::epoch), active);
+        if (!next.equals(leadershipState)) {
+            leadershipState = next;
+            notifier.changed();
         }
         if (leads
                 && held.isEmpty()
@@ -97,26 +97,26 @@ final class LeadershipTracker implements Leadership {
         step();
     }
 
-    private Standing.Role role() {
+    private LeadershipState.Role role() {
         if (local.leader().isEmpty()) {
-            return Standing.Role.NONE;
+            return LeadershipState.Role.NONE;
         }
         if (local.leads()) {
-            return Standing.Role.LEADER;
+            return LeadershipState.Role.LEADER;
         }
         return local.voters().contains(local.node())
-                ? Standing.Role.FOLLOWER
-                : Standing.Role.LEARNER;
+                ? LeadershipState.Role.FOLLOWER
+                : LeadershipState.Role.LEARNER;
     }
 
     @Override
-    public Standing standing() {
-        return standing;
+    public LeadershipState leadershipState() {
+        return leadershipState;
     }
 
     @Override
-    public Registration onChange(Consumer<Standing> consumer) {
-        return standings.onChange(consumer);
+    public Registration onChange(Consumer<LeadershipState> consumer) {
+        return notifier.onChange(consumer);
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.covey.store;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ final class LinearizableReader {
     private static final Duration ELECTION_GRACE = Duration.ofMillis(1500);
 
     private final LocalMember local;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private @Nullable Round running;
     private @Nullable CompletableFuture<KeySpace> queued;
@@ -31,7 +31,7 @@ final class LinearizableReader {
 
     private record Round(CompletableFuture<KeySpace> result, long startedAt) {}
 
-    LinearizableReader(LocalMember local, Tasks tasks, Clock clock) {
+    LinearizableReader(LocalMember local, TaskRunner tasks, Clock clock) {
         this.local = local;
         this.tasks = tasks;
         this.clock = clock;

@@ -6,10 +6,10 @@ import dev.covey.kv.KeyValue;
 import dev.covey.kv.KvTransaction;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
@@ -94,7 +94,7 @@ public record OfflineStore(Path program, String node) {
     }
 
     /** Replaces a directory by a database of one member with these keys, at later revisions. */
-    public void create(Path directory, KeySpace keys, Ids ids) {
+    public void create(Path directory, KeySpace keys, IdGenerator ids) {
         StoreDirectory empty = scratch(directory);
         String token = "--token=" + ids.id();
         try (PrivateEtcd first = new PrivateEtcd(this, empty);
@@ -147,7 +147,7 @@ public record OfflineStore(Path program, String node) {
         private final EtcdProcess process;
         private final SocketDirectory sockets;
         private final EtcdClient client;
-        private final Tasks keepAlive = new Tasks("offline-store");
+        private final TaskRunner keepAlive = new TaskRunner("offline-store");
 
         PrivateEtcd(OfflineStore owner, StoreDirectory directory) {
             this.owner = owner;
@@ -196,7 +196,7 @@ public record OfflineStore(Path program, String node) {
                 if (status.isPresent()) {
                     return status.get().getHeader().getRevision();
                 }
-                Tasks.pause(POLL);
+                TaskRunner.pause(POLL);
             }
             throw new UncheckedIOException(new IOException(process.lastError()));
         }
@@ -219,8 +219,8 @@ public record OfflineStore(Path program, String node) {
             long bytes = 0;
             for (KeyValue kv : keys.list(KeyRange.all())) {
                 long size = (long) kv.key().length() + kv.value().length();
-                if (batch.size() == Transaction.MAX_CHANGES
-                        || bytes + size > Transaction.MAX_BYTES) {
+                if (batch.size() == StoreTransaction.MAX_CHANGES
+                        || bytes + size > StoreTransaction.MAX_BYTES) {
                     client.txn(new KvTransaction(List.of(), batch)).join();
                     batch.clear();
                     bytes = 0;

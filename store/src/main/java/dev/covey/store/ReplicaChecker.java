@@ -1,7 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.model.Problem;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.peer.PeerNetwork;
@@ -29,7 +29,7 @@ final class ReplicaChecker {
 
     private final LocalMember local;
     private final PeerNetwork peers;
-    private final Quorum quorum;
+    private final QuorumMembership quorum;
     private final Clock clock;
     private int duplicateSightings;
     private long applied;
@@ -37,7 +37,7 @@ final class ReplicaChecker {
     private int mismatches;
     private long scrubbedAt;
 
-    ReplicaChecker(LocalMember local, PeerNetwork peers, Quorum quorum, Clock clock) {
+    ReplicaChecker(LocalMember local, PeerNetwork peers, QuorumMembership quorum, Clock clock) {
         this.local = local;
         this.peers = peers;
         this.quorum = quorum;

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
 import dev.covey.model.HostPort;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ public record StoreConfig(
         HostPort listen,
         Path directory,
         Path program,
-        Function<View, Duration> electionTimeout) {
+        Function<StoreView, Duration> electionTimeout) {
 
     /** What a member may do. */
     public enum Mode {

@@ -3,9 +3,9 @@ package dev.covey.store;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.store.etcd.EtcdClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,10 +32,10 @@ class CompactorTest {
                     .map(
                             id ->
                                     store.commit(
-                                            Words.change(Words.put("k", "x".repeat(400)))
+                                            StoreTestDsl.change(StoreTestDsl.put("k", "x".repeat(400)))
                                                     .withId(id)))
                     .gather(Gatherers.windowFixed(200))
-                    .forEach(batch -> batch.forEach(Words::get));
+                    .forEach(batch -> batch.forEach(StoreTestDsl::get));
 
             TestCluster.until(
                     "the first request is forgotten",
@@ -43,7 +43,7 @@ class CompactorTest {
                             store.view()
                                             .outcomeOf(new RequestId("test", "0", 0, first))
                                             .orElseThrow()
-                                    instanceof Outcome.Unknown);
+                                    instanceof CommitOutcome.Unknown);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(

@@ -1,18 +1,18 @@
 package dev.covey.store;
 
-import static dev.covey.runtime.store.Words.text;
+import static dev.covey.runtime.store.StoreTestDsl.text;
 import static dev.covey.store.TestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreTestDsl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class DamageTest {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
             TestMember c = cluster.member("c");
             cluster.write("k", "precious");
-            View _ = cluster.confirmed("c");
+            StoreView _ = cluster.confirmed("c");
             c.stop();
             inDirectory(c, damage);
             c.start();
@@ -111,7 +111,7 @@ class DamageTest {
             c.start();
             copy.start();
             cluster.write("k", "1");
-            assertThat(Words.get(copy.store().ended()).code()).isEqualTo("duplicate_member");
+            assertThat(StoreTestDsl.get(copy.store().ended()).code()).isEqualTo("duplicate_member");
             assertThat(text(copy.store().view(), "k")).isEmpty();
             assertThat(text(cluster.confirmed("c"), "k")).isEqualTo("1");
         }
@@ -173,12 +173,12 @@ class DamageTest {
         try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(5))) {
             TestMember a = cluster.member("a");
             cluster.write("k", "1");
-            KeySpace next = Incarnation.next(a.store().view().keys());
+            KeySpace next = StoreIncarnation.next(a.store().view().keys());
             a.stop();
             new OfflineStore(TestMember.PROGRAM, "a")
-                    .create(a.directory.root(), next, Ids.secure());
+                    .create(a.directory.root(), next, IdGenerator.secure());
             a.start();
-            View view = cluster.withMasters("b").confirmed("b");
+            StoreView view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);
             assertThat(view.list("")).hasSize(1).isEqualTo(a.store().view().list(""));
         }
@@ -194,7 +194,7 @@ class DamageTest {
             inDirectory(a, "cp -a . ../old");
             a.start();
             cluster.write("only-before", "1");
-            View _ = cluster.confirmed("b");
+            StoreView _ = cluster.confirmed("b");
             b.stop();
             a.stop();
             inDirectory(a, "rm -r ./* && cp -a ../old/. .");

@@ -1,10 +1,10 @@
 package dev.covey.store;
 
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreConformance;
 import dev.covey.runtime.store.WatchConformance;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreTestDsl;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,9 +37,9 @@ class EtcdConformanceTest {
     @BeforeEach
     void deleteAllRows() {
         cluster.active().view().list("").stream()
-                .map(row -> Words.delete(row.key()))
+                .map(row -> StoreTestDsl.delete(row.key()))
                 .gather(Gatherers.windowFixed(1000))
-                .forEach(rows -> Words.done(cluster.active(), rows.toArray(Change[]::new)));
+                .forEach(rows -> StoreTestDsl.done(cluster.active(), rows.toArray(RowMutation[]::new)));
     }
 
     private static List<Store> standbys() {

@@ -2,12 +2,12 @@ package dev.covey.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Words;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.etcd.StoreDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class MembershipFaultsTest {
     private void run(int clusters, int rounds) {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MembershipFaultsTest: -Dcovey.seed=" + seed);
-        try (Tasks tasks = new Tasks("faults")) {
+        try (TaskRunner tasks = new TaskRunner("faults")) {
             CompletableFuture<?>[] trials = new CompletableFuture<?>[clusters];
             for (int i = 0; i < clusters; i++) {
                 Random random = new Random(seed + i);
@@ -60,7 +60,7 @@ class MembershipFaultsTest {
         }
     }
 
-    private void trial(Random random, int rounds, Tasks tasks) {
+    private void trial(Random random, int rounds, TaskRunner tasks) {
         try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(1))) {
             new Trial(cluster, random, tasks).run(rounds);
         }
@@ -69,13 +69,13 @@ class MembershipFaultsTest {
     private static final class Trial {
         private final TestCluster cluster;
         private final Random random;
-        private final Tasks tasks;
+        private final TaskRunner tasks;
         private final List<String> nodes = new ArrayList<>(List.of("a"));
         private final AtomicLong acknowledged = new AtomicLong();
         private volatile boolean over;
         private int joined;
 
-        Trial(TestCluster cluster, Random random, Tasks tasks) {
+        Trial(TestCluster cluster, Random random, TaskRunner tasks) {
             this.cluster = cluster;
             this.random = random;
             this.tasks = tasks;
@@ -104,8 +104,8 @@ class MembershipFaultsTest {
         private void write() {
             while (!over) {
                 String next = Long.toString(acknowledged.get() + 1);
-                Transaction increment =
-                        Words.change(Words.put("counter", next))
+                StoreTransaction increment =
+                        StoreTestDsl.change(StoreTestDsl.put("counter", next))
                                 .withId(new RequestId("writer", next, 0, 0));
                 var attempts =
                         cluster.claimants().stream()
@@ -116,10 +116,10 @@ class MembershipFaultsTest {
                                                         store.commit(increment)))
                                 .toList();
                 if (attempts.stream()
-                        .anyMatch(attempt -> Words.get(attempt) instanceof Outcome.Done)) {
+                        .anyMatch(attempt -> StoreTestDsl.get(attempt) instanceof CommitOutcome.Done)) {
                     acknowledged.incrementAndGet();
                 }
-                Tasks.pause(Duration.ofMillis(100));
+                TaskRunner.pause(Duration.ofMillis(100));
             }
         }
 
@@ -155,17 +155,17 @@ class MembershipFaultsTest {
         private void withFault(int withinMillis, Runnable step) {
             TestMember victim = cluster.member(nodes.get(random.nextInt(nodes.size())));
             CompletableFuture<Void> running = CompletableFuture.runAsync(step, tasks);
-            Tasks.pause(Duration.ofMillis(random.nextInt(withinMillis)));
+            TaskRunner.pause(Duration.ofMillis(random.nextInt(withinMillis)));
             switch (random.nextInt(4)) {
                 case 0 -> victim.signalEtcd("KILL");
                 case 1 -> {
                     victim.signalEtcd("STOP");
-                    Tasks.pause(OUTAGE);
+                    TaskRunner.pause(OUTAGE);
                     victim.signalEtcd("CONT");
                 }
                 case 2 -> {
                     victim.stopJava();
-                    Tasks.pause(OUTAGE);
+                    TaskRunner.pause(OUTAGE);
                     victim.start();
                 }
                 default -> {
@@ -182,8 +182,8 @@ class MembershipFaultsTest {
             TestCluster.until("writes go on", () -> acknowledged.get() > before);
             for (String node : nodes) {
                 long atLeast = acknowledged.get();
-                View view = cluster.confirmed(node);
-                long counter = Long.parseLong(Words.text(view, "counter"));
+                StoreView view = cluster.confirmed(node);
+                long counter = Long.parseLong(StoreTestDsl.text(view, "counter"));
                 assertThat(counter).as("no write is lost").isGreaterThanOrEqualTo(atLeast);
                 assertThat(view.get("counter").orElseThrow().version())
                         .as("each write is applied once")

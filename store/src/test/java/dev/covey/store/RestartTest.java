@@ -1,18 +1,18 @@
 package dev.covey.store;
 
-import static dev.covey.runtime.store.Words.text;
+import static dev.covey.runtime.store.StoreTestDsl.text;
 import static dev.covey.store.TestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.Epoch;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Recorder;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.RecordingWatcher;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,18 +37,18 @@ class RestartTest {
             TestMember a = cluster.member("a");
             cluster.write("k", "1");
             ProcessHandle etcd = a.etcd().orElseThrow();
-            Epoch old = cluster.active().leadership().standing().epoch().orElseThrow();
+            Epoch old = cluster.active().leadership().leadershipState().epoch().orElseThrow();
 
             a.stopJava();
             a.start();
             assertThat(
-                            Words.refused(
+                            StoreTestDsl.refused(
                                     cluster.active(),
-                                    Words.change(Words.put("k", "late")).under(old)))
+                                    StoreTestDsl.change(StoreTestDsl.put("k", "late")).under(old)))
                     .isInstanceOf(StoreRefusal.StaleEpoch.class);
             assertThat(a.etcd()).contains(etcd);
 
-            Recorder watcher = new Recorder();
+            RecordingWatcher watcher = new RecordingWatcher();
             a.store().watch(a.store().view().revision(), "k", watcher);
             a.signalEtcd("KILL");
             cluster.write("k", "2");
@@ -75,16 +75,16 @@ class RestartTest {
     void aMemberThatStartsWithoutQuorumServesStaleReadsOnly() {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
             cluster.write("k", "1");
-            View _ = cluster.confirmed("c");
+            StoreView _ = cluster.confirmed("c");
             Stream.of("c", "b", "a").map(cluster::member).forEach(TestMember::stop);
 
             EtcdStore alone = cluster.member("c").start().store();
 
             assertThat(text(alone.view(), "k")).isEqualTo("1");
-            assertThatThrownBy(() -> Words.get(alone.confirmedView()))
+            assertThatThrownBy(() -> StoreTestDsl.get(alone.confirmedView()))
                     .isInstanceOf(UnavailableException.class);
-            assertThat(Words.get(alone.commit(Words.change(Words.put("k", "2")))))
-                    .isInstanceOf(Outcome.NotLeader.class);
+            assertThat(StoreTestDsl.get(alone.commit(StoreTestDsl.change(StoreTestDsl.put("k", "2")))))
+                    .isInstanceOf(CommitOutcome.NotLeader.class);
         }
     }
 
@@ -133,14 +133,14 @@ class RestartTest {
     void aChangeThatWouldLoseTheQuorumIsRefused() {
         try (TestCluster cluster =
                 new TestCluster(root, Duration.ofSeconds(2)).withMasters("b", "c")) {
-            Quorum quorum = cluster.active().quorum();
+            QuorumMembership quorum = cluster.active().quorum();
             cluster.member("c").stop();
             until("c is missed", () -> !quorum.caughtUp("c"));
-            assertThatThrownBy(() -> Words.get(quorum.remove("b")))
+            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("b")))
                     .hasMessageContaining("only 1 of 2");
-            assertThatThrownBy(() -> Words.get(quorum.remove("a")))
+            assertThatThrownBy(() -> StoreTestDsl.get(quorum.remove("a")))
                     .hasMessageContaining("Transfer");
-            assertThatThrownBy(() -> Words.get(quorum.transferLeadership("c")))
+            assertThatThrownBy(() -> StoreTestDsl.get(quorum.transferLeadership("c")))
                     .hasMessageContaining("caught up");
         }
     }
@@ -183,7 +183,7 @@ class RestartTest {
                 cluster.write("k", "without b");
                 until(
                         "b can forward",
-                        () -> b.store().leadership().standing().leader().isPresent());
+                        () -> b.store().leadership().leadershipState().leader().isPresent());
 
                 Files.delete(disk.resolve("filler"));
 

@@ -15,13 +15,13 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.Member;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ final class TestCluster implements AutoCloseable {
 
     final Duration electionTimeout;
     private final Path root;
-    private final Ids ids = Ids.secure();
+    private final IdGenerator ids = IdGenerator.secure();
     private final String id = ids.id();
     private final CertificateAuthority authority = MasterKeys.generate(id, Instant.now(), ids::secret).authority();
     private final List<TestMember> members = new CopyOnWriteArrayList<>();
@@ -112,11 +112,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Repeats a change on the active member until it succeeds. */
-    void change(Function<Quorum, CompletionStage<Void>> change) {
+    void change(Function<QuorumMembership, CompletionStage<Void>> change) {
         until(
                 "the change succeeds",
                 () -> {
-                    Words.get(change.apply(active().quorum()));
+                    StoreTestDsl.get(change.apply(active().quorum()));
                     return true;
                 });
     }
@@ -126,14 +126,14 @@ final class TestCluster implements AutoCloseable {
     }
 
     List<String> voters() {
-        return active().quorum().view().voters().stream().map(Member::node).toList();
+        return active().quorum().view().voters().stream().map(QuorumMember::node).toList();
     }
 
     /** Returns all members that take themselves for active, deposed ones included. */
     List<EtcdStore> claimants() {
         return members.stream()
                 .flatMap(member -> member.running().stream())
-                .filter(store -> store.leadership().standing().isActive())
+                .filter(store -> store.leadership().leadershipState().isActive())
                 .toList();
     }
 
@@ -147,13 +147,13 @@ final class TestCluster implements AutoCloseable {
         until(
                 key + " is written",
                 () ->
-                        Words.get(active().commit(Words.change(Words.put(key, value))))
-                                instanceof Outcome.Done);
+                        StoreTestDsl.get(active().commit(StoreTestDsl.change(StoreTestDsl.put(key, value))))
+                                instanceof CommitOutcome.Done);
     }
 
-    View confirmed(String node) {
+    StoreView confirmed(String node) {
         return waiting(node + " has a quorum")
-                .until(() -> Words.get(member(node).store().confirmedView()), _ -> true);
+                .until(() -> StoreTestDsl.get(member(node).store().confirmedView()), _ -> true);
     }
 
     static void until(String what, Callable<Boolean> condition) {

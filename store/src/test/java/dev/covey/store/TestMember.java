@@ -1,9 +1,9 @@
 package dev.covey.store;
 
 import dev.covey.model.HostPort;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;
@@ -48,14 +48,14 @@ final class TestMember implements PeerDirectory {
     TestMember start() {
         StoreConfig config =
                 new StoreConfig(node, mode, address, directory.root(), PROGRAM, this::timeout);
-        EtcdStore started = new EtcdStore(config, this, Clock.system(), Ids.secure());
+        EtcdStore started = new EtcdStore(config, this, Clock.system(), IdGenerator.secure());
         store = started;
         started.start();
         return this;
     }
 
-    private Duration timeout(View view) {
-        String millis = Words.text(view, TIMEOUT_ROW);
+    private Duration timeout(StoreView view) {
+        String millis = StoreTestDsl.text(view, TIMEOUT_ROW);
         return millis.isEmpty()
                 ? cluster.electionTimeout
                 : Duration.ofMillis(Long.parseLong(millis));

@@ -2,7 +2,7 @@ package dev.covey.agent.balancer;
 
 import dev.covey.agent.desired.Desired;
 import dev.covey.agent.report.Report;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Reconciles this worker's load balancers with the desired state and reports their status. Not
  * thread-safe.
  */
-public final class Balancing implements Loop.Step {
+public final class Balancing implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Balancing.class);
     private static final String PREFIX = "load-balancer/";

@@ -1,7 +1,7 @@
 package dev.covey.agent.health;
 
 import dev.covey.model.HostAlert;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Measures free space and the time of a sync. Three samples in a row must agree before an alert
  * begins or ends. One thread steps it and may block on the disk; any thread may read it.
  */
-final class DiskMonitor implements Loop.Step {
+final class DiskMonitor implements StepLoop.Step {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration RECHECK = Duration.ofSeconds(1);

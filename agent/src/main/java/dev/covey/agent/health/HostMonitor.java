@@ -2,7 +2,7 @@ package dev.covey.agent.health;
 
 import dev.covey.agent.report.Report;
 import dev.covey.model.HostAlert;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ public final class HostMonitor implements AutoCloseable {
     private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
     private final DiskMonitor disk;
     private final Report report;
-    private final List<Loop> loops;
+    private final List<StepLoop> loops;
     private volatile List<HostAlert> alerts = List.of();
 
     /** Starts monitoring. It keeps a one-block probe file in the directory. */
@@ -43,10 +43,10 @@ public final class HostMonitor implements AutoCloseable {
                         PAUSE.dividedBy(4));
         this.loops =
                 List.of(
-                        new Loop("pause-detector", this::step, clock),
-                        new Loop("disk-monitor", disk, clock));
+                        new StepLoop("pause-detector", this::step, clock),
+                        new StepLoop("disk-monitor", disk, clock));
         publish();
-        loops.forEach(Loop::start);
+        loops.forEach(StepLoop::start);
     }
 
     private static void sync(Path file) throws IOException {
@@ -82,6 +82,6 @@ public final class HostMonitor implements AutoCloseable {
 
     @Override
     public void close() {
-        loops.forEach(Loop::close);
+        loops.forEach(StepLoop::close);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.agent.health;
 
 import dev.covey.model.HostAlert;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * pause for ten minutes. Only one that is twice as long replaces it earlier, so a busy machine
  * causes few events. One thread steps it; any thread may read it.
  */
-final class PauseDetector implements Loop.Step {
+final class PauseDetector implements StepLoop.Step {
 
     static final Duration INTERVAL = Duration.ofMillis(250);
     private static final Duration RETENTION = Duration.ofMinutes(10);

@@ -1,6 +1,6 @@
 package dev.covey.agent.host;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -60,7 +60,7 @@ public final class Neighbours {
                 if (look % LOOKS == 0) {
                     socket.send(question(UNKNOWN, address));
                 }
-                Tasks.pause(LOOK);
+                TaskRunner.pause(LOOK);
                 Optional<ByteBuffer> heard = socket.poll();
                 while (heard.isPresent()) {
                     Optional<String> owner = owner(heard.get().array(), address);

@@ -2,7 +2,7 @@ package dev.covey.agent.instance;
 
 import com.google.protobuf.ByteString;
 import dev.covey.agent.session.Errands;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.errand.Exchange;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.Errand;
@@ -24,11 +24,11 @@ public final class Attendant implements Errands {
     private final Console console;
     private final Restarts restarts;
     private final ImageMaker images;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Semaphore free = new Semaphore(MOST);
 
     /** Creates a handler that runs requests on {@code tasks}. */
-    public Attendant(Console console, Restarts restarts, ImageMaker images, Tasks tasks) {
+    public Attendant(Console console, Restarts restarts, ImageMaker images, TaskRunner tasks) {
         this.console = console;
         this.restarts = restarts;
         this.images = images;

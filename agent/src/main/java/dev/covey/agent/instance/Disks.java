@@ -1,7 +1,7 @@
 package dev.covey.agent.instance;
 
 import dev.covey.agent.desired.Desired;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.InstanceItem;
 import java.time.Duration;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * on some file systems, so this class measures usage periodically. One thread steps it; the other
  * methods are for the thread of the {@link Keeper}.
  */
-public final class Disks implements Loop.Step {
+public final class Disks implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Disks.class);
 

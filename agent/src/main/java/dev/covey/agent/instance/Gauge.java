@@ -2,7 +2,7 @@ package dev.covey.agent.instance;
 
 import dev.covey.agent.host.ContentionReader;
 import dev.covey.agent.host.ControlGroups;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.InstanceLoad;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * How busy this worker's instances are. The keeper's thread says what to watch, the gauge's own
  * steps measure it, and any thread may read the result without waiting for the kernel.
  */
-public final class Gauge implements Loop.Step {
+public final class Gauge implements StepLoop.Step {
     private static final Duration APART = Duration.ofSeconds(5);
 
     /** No multiple of the interval of health checks, or every sample could hit one. */

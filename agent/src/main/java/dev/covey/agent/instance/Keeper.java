@@ -7,7 +7,7 @@ import dev.covey.agent.desired.Desired;
 import dev.covey.agent.leash.Permits;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.session.MasterBook;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Reconciles this worker's containers with its assigned instances, retrying failures with
  * exponential backoff. Not thread-safe.
  */
-public final class Keeper implements Loop.Step {
+public final class Keeper implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
     static final String PREFIX = "instance/";

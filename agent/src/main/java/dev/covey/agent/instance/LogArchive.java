@@ -2,7 +2,7 @@ package dev.covey.agent.instance;
 
 import com.google.protobuf.ByteString;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the end of each deleted container's log for a day. It keeps all of them, because only the
  * masters know which ones failed their health checks. Thread-safe; its step deletes expired logs.
  */
-public final class LogArchive implements Loop.Step {
+public final class LogArchive implements StepLoop.Step {
     /** How many lines of a log are kept at most. */
     public static final int MAX_LINES = 1_000;
 

@@ -1,6 +1,6 @@
 package dev.covey.agent.leash;
 
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,7 +86,7 @@ public final class Permits {
                 return; // keep the previous agent's leases for now
             }
             long now = now();
-            long end = sentAt + SingletonTimes.STOPPED.toNanos();
+            long end = sentAt + SingletonTimeouts.STOPPED.toNanos();
             for (String each : singletons) {
                 if (wanted.contains(each)) {
                     news |= until.getOrDefault(each, Long.MIN_VALUE) <= now;

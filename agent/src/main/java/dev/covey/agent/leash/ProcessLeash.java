@@ -1,8 +1,8 @@
 package dev.covey.agent.leash;
 
 import dev.covey.agent.leash.Slip.Container;
-import dev.covey.runtime.task.Tasks;
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessLeash implements Leash {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLeash.class);
-    private static final Duration GRACE = SingletonTimes.KILLED.minus(SingletonTimes.STOPPED);
+    private static final Duration GRACE = SingletonTimeouts.KILLED.minus(SingletonTimeouts.STOPPED);
 
     /**
      * The script reports five times a second; an older report means that it has exited or hangs.
@@ -154,7 +154,7 @@ public final class ProcessLeash implements Leash {
             if (clock.getAsLong() - since > STARTED_WITHIN.toNanos()) {
                 throw new IOException("its process is not running");
             }
-            Tasks.pause(LOOK);
+            TaskRunner.pause(LOOK);
         }
     }
 

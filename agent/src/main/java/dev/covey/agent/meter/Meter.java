@@ -4,7 +4,7 @@ import dev.covey.agent.driver.Reading;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.host.Vitals;
 import dev.covey.agent.report.Report;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Reads the VPN core's counters and the host's load every second, for the usage journal and the
  * heartbeat. Not thread-safe.
  */
-public final class Meter implements Loop.Step {
+public final class Meter implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Meter.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -2,7 +2,7 @@ package dev.covey.agent.network;
 
 import dev.covey.agent.desired.Desired;
 import dev.covey.agent.report.Report;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.List;
  * Reconciles this worker's tunnels and hosts files with its assigned private networks. Not
  * thread-safe.
  */
-public final class Networking implements Loop.Step {
+public final class Networking implements StepLoop.Step {
 
     private static final String PREFIX = "segment/";
     private static final Duration LOOK = Duration.ofSeconds(1);

@@ -5,7 +5,7 @@ import dev.covey.agent.session.ProbeRunner;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
@@ -64,11 +64,11 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
 
     private final ProbeClient client;
     private final Report report;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Queue<Future<?>> attempts = new ConcurrentLinkedQueue<>();
-    private Tasks.Cancel idleTimer;
+    private TaskRunner.Cancel idleTimer;
     private int failingRounds;
     private volatile boolean closed;
 
@@ -78,7 +78,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
      * @param directory for the client alone
      * @param report gets a warning while the client cannot be started
      */
-    public InboundProber(Path xray, Path directory, Report report, Tasks tasks, Clock clock) {
+    public InboundProber(Path xray, Path directory, Report report, TaskRunner tasks, Clock clock) {
         this.client = new ProbeClient(xray, directory);
         this.report = report;
         this.tasks = tasks;

@@ -3,7 +3,7 @@ package dev.covey.agent.probe;
 import dev.covey.agent.process.Daemon;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.ProbeTarget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ final class ProbeClient {
                     .allMatch(Files::exists)) {
                 return;
             }
-            Tasks.pause(START_POLL);
+            TaskRunner.pause(START_POLL);
         }
         throw new IOException("see " + daemon.log());
     }

@@ -2,7 +2,7 @@ package dev.covey.agent.process;
 
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.process.DetachedCommand;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -145,7 +145,7 @@ public final class Daemon {
             if (i == polls) {
                 processes.forEach(ProcessHandle::destroyForcibly);
             }
-            Tasks.pause(STOP_POLL);
+            TaskRunner.pause(STOP_POLL);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.agent.session;
 
 import dev.covey.agent.session.MasterBook.Door;
-import dev.covey.runtime.task.Backoff;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.ExponentialBackoff;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.client.Dialer;
 import dev.covey.wire.client.Line;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Keeps an agent connected to the active master. It dials the masters in turn, runs a session, and
  * reconnects when the session ends. One thread steps it; messages may arrive on any.
  */
-public final class Session implements Loop.Step {
+public final class Session implements StepLoop.Step {
 
     /** Tells a person how a copy of a node's disk becomes a node of its own. */
     public static final String DUPLICATE_REMEDY =
@@ -37,7 +37,7 @@ public final class Session implements Loop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final int MOST_WAITING = 4_096;
     private static final Duration STEADY = Duration.ofSeconds(2);
-    private static final Backoff AGAIN = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private static final ExponentialBackoff AGAIN = new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final Duration FOR_EVER = Duration.ofHours(1);
 
     private final Dialer dialer;

@@ -11,7 +11,7 @@ import dev.covey.agent.meter.Usage;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.time.ClusterTime;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.client.Line;
@@ -74,7 +74,7 @@ public final class Talk {
             Permits permits,
             Optional<ProbeRunner> probes) {
 
-        Ids ids() {
+        IdGenerator ids() {
             return self.ids();
         }
     }
@@ -93,7 +93,7 @@ public final class Talk {
             Supplier<List<String>> addresses,
             Supplier<Metrics> metrics,
             Clock clock,
-            Ids ids) {}
+            IdGenerator ids) {}
 
     private static final Verdict AT_ONCE = new Verdict.GoOn(Duration.ZERO);
 

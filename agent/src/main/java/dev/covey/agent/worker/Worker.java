@@ -7,7 +7,7 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.report.Report;
 import dev.covey.agent.time.ClusterTime;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * the changes, then applies them, removing users before adding any. Failures are retried with
  * exponential backoff. Not thread-safe.
  */
-public final class Worker implements Loop.Step {
+public final class Worker implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
     private static final String SOURCE = "worker";

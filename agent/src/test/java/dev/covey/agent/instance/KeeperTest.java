@@ -11,7 +11,7 @@ import dev.covey.agent.report.Report;
 import dev.covey.agent.session.MasterBook;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.time.Clock;
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
@@ -347,7 +347,7 @@ final class KeeperTest {
         assertThat(step()).isEqualTo("active");
         assertThat(leash.tied).containsEntry("a", "c");
         engine.stop("a"); // as the leash does
-        assertThat(step(SingletonTimes.STOPPED)).isEqualTo("waiting");
+        assertThat(step(SingletonTimeouts.STOPPED)).isEqualTo("waiting");
         permits.confirmed(Set.of("a"), now);
         assertThat(step()).isEqualTo("active");
     }

@@ -2,7 +2,7 @@ package dev.covey.agent.session;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
-import dev.covey.runtime.ids.SeededIds;
+import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.client.Dialer;
@@ -132,6 +132,6 @@ final class FakeMasters implements Dialer {
     /** The agent that talks to them. */
     static Talk.Self agent(FakeClock clock) {
         return new Talk.Self(
-                "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIds(7));
+                "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIdGenerator(7));
     }
 }

@@ -4,7 +4,7 @@ import dev.covey.model.HostPort;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,7 +85,7 @@ final class Admittance {
             if (heard == begun && i == 0) {
                 notes.accept("No response yet (%s). Retrying.".formatted(why));
             }
-            Tasks.pause(PAUSE);
+            TaskRunner.pause(PAUSE);
         }
     }
 

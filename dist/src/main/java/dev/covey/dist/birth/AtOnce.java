@@ -1,6 +1,6 @@
 package dev.covey.dist.birth;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class AtOnce {
     record Question<T>(Supplier<T> ask, T otherwise) {}
 
     /** Returns the results in call order, waiting at most the given total time. */
-    static <T> List<T> answers(Tasks tasks, List<Question<T>> questions, Duration longest) {
+    static <T> List<T> answers(TaskRunner tasks, List<Question<T>> questions, Duration longest) {
         List<CompletableFuture<T>> running = new ArrayList<>();
         for (Question<T> question : questions) {
             CompletableFuture<T> answer = new CompletableFuture<>();

@@ -6,7 +6,7 @@ import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.DialProof;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -35,12 +35,12 @@ final class Dialling {
     private final JoinClient client;
     private final NodePlan plan;
     private final boolean asMember;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final List<String> faults = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Map<String, HostPort> open = new ConcurrentHashMap<>();
 
-    Dialling(JoinClient client, NodePlan plan, boolean asMember, Tasks tasks) {
+    Dialling(JoinClient client, NodePlan plan, boolean asMember, TaskRunner tasks) {
         this.client = client;
         this.plan = plan;
         this.asMember = asMember;

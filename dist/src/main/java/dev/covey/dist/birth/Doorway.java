@@ -5,7 +5,7 @@ import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.net.SocketAcceptor;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,9 +30,9 @@ final class Doorway implements AutoCloseable {
     private final Map<Integer, ServerSocket> doors = new LinkedHashMap<>();
     private final SocketAcceptor acceptor;
     private final DialProof proof;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
 
-    private Doorway(DialProof proof, Tasks tasks) {
+    private Doorway(DialProof proof, TaskRunner tasks) {
         this.proof = proof;
         this.tasks = tasks;
         this.acceptor =
@@ -44,7 +44,7 @@ final class Doorway implements AutoCloseable {
     }
 
     /** Starts listening on the ports. */
-    static Doorway open(String listen, NodePorts ports, DialProof proof, Tasks tasks) {
+    static Doorway open(String listen, NodePorts ports, DialProof proof, TaskRunner tasks) {
         Doorway doorway = new Doorway(proof, tasks);
         for (int port : List.of(ports.https(), ports.agents(), ports.raft())) {
             doorway.open(listen, port);

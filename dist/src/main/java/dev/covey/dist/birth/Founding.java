@@ -11,7 +11,7 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.time.InstantSource;
 import java.util.Set;
 
@@ -19,10 +19,10 @@ import java.util.Set;
 public final class Founding {
 
     private final InstantSource clock;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates a bootstrapper with a clock and a source of ids and secrets. */
-    public Founding(InstantSource clock, Ids ids) {
+    public Founding(InstantSource clock, IdGenerator ids) {
         this.clock = clock;
         this.ids = ids;
     }

@@ -21,8 +21,8 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -151,10 +151,10 @@ public final class Joining {
 
     private List<String> dial(
             JoinClient client, NodePlan plan, boolean member, JsonNode check, ObjectNode body) {
-        try (Tasks tasks = new Tasks("join")) {
+        try (TaskRunner tasks = new TaskRunner("join")) {
             Dialling dialling = new Dialling(client, plan, member, tasks);
             List<Seen> masters = check.path("masters").valueStream().map(Seen::of).toList();
-            dialling.look(masters, body, DialProof.generate(Ids.secure()::secret));
+            dialling.look(masters, body, DialProof.generate(IdGenerator.secure()::secret));
             dialling.notes().forEach(notes);
             return dialling.faults();
         }

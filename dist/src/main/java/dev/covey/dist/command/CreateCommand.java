@@ -6,7 +6,7 @@ import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.password.PasswordPolicy;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -49,7 +49,7 @@ final class CreateCommand implements Runnable {
 
     /** Runs the preflight checks and bootstraps a cluster; returns the initial admin password. */
     static String found(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
-        Ids ids = Ids.secure();
+        IdGenerator ids = IdGenerator.secure();
         String password = PasswordPolicy.generate(ids::secret);
         Set<NodeRole> roles = noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
         NodePlan.check(plan.faults(directory.root(), roles, Clock.system().instant()));

@@ -14,7 +14,7 @@ import dev.covey.master.recovery.LostChange;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -69,7 +69,7 @@ final class DivergedCommand implements Runnable {
                 if (!runs || clock.since(since).compareTo(PATIENCE) > 0) {
                     throw e;
                 }
-                Tasks.pause(AGAIN);
+                TaskRunner.pause(AGAIN);
             }
         }
     }

@@ -13,7 +13,7 @@ import dev.covey.dist.program.Home;
 import dev.covey.dist.service.Background;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -113,7 +113,7 @@ final class LeaveCommand implements Runnable {
                 if (!runs || clock.since(since).compareTo(END) > 0) {
                     throw e;
                 }
-                Tasks.pause(Duration.ofMillis(200));
+                TaskRunner.pause(Duration.ofMillis(200));
             }
         }
     }

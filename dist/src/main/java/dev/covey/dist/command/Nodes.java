@@ -17,8 +17,8 @@ import dev.covey.dist.witness.OtherClusters;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.AtExit;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.ShutdownHook;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,7 +50,7 @@ final class Nodes {
             NodePlan.check(Preflight.room(directory.root()));
         }
         boolean stopDaemons = !restartable;
-        AtExit exit = new AtExit(LONGEST_END);
+        ShutdownHook exit = new ShutdownHook(LONGEST_END);
         try (DirectoryLock _ = directory.lock()) {
             try (RunningNode node = start(directory, file);
                     OtherClusters _ =
@@ -58,7 +58,7 @@ final class Nodes {
                 if (stopDaemons) {
                     node.stopCoreOnClose();
                 }
-                node.serve(whenReady, exit.told());
+                node.serve(whenReady, exit.requested());
             } catch (ProblemException e) {
                 stopDaemons |= e.problem().code().equals("removed");
                 throw e;
@@ -122,7 +122,7 @@ final class Nodes {
                                 "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
                                         .formatted(READY.toSeconds(), directory.log())));
             }
-            Tasks.pause(Duration.ofMillis(100));
+            TaskRunner.pause(Duration.ofMillis(100));
         }
     }
 

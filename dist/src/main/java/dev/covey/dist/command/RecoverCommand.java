@@ -17,7 +17,7 @@ import dev.covey.dist.recovery.Survey;
 import dev.covey.dist.service.Background;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ class RecoverCommand implements Runnable {
             OfflineStore.Contents survivor = survey.survivor();
             RecoveryPlan plan = survey.read(survivor);
             judge(plan);
-            Path kept = succession.begin(plan, survivor, clock.instant(), Ids.secure());
+            Path kept = succession.begin(plan, survivor, clock.instant(), IdGenerator.secure());
             show(plan, false);
             connection
                     .output()

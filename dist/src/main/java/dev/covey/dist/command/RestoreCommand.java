@@ -16,7 +16,7 @@ import dev.covey.master.backup.archive.Archive;
 import dev.covey.master.backup.s3.Access;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class RestoreCommand implements Runnable {
         directory.checkEmpty();
         Output output = connection.output();
         Archive archive = archive(directory, output);
-        Restoration restoration = new Restoration(directory, clock, Ids.secure());
+        Restoration restoration = new Restoration(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(Restoration.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
         NodeFile node = restoration.restore(archive, plan);

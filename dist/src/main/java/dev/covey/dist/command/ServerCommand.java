@@ -5,7 +5,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Version;
 import dev.covey.dist.unjoined.Unjoined;
-import dev.covey.runtime.task.AtExit;
+import dev.covey.runtime.task.ShutdownHook;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -50,7 +50,7 @@ final class ServerCommand implements Runnable {
     private boolean joined(DataDirectory directory) {
         // Throws while another process is joining; a killed one only leaves a stale lock file.
         directory.holder().ifPresent(_ -> directory.lock().close());
-        AtExit exit = new AtExit(LONGEST_END);
+        ShutdownHook exit = new ShutdownHook(LONGEST_END);
         try {
             return new Unjoined(
                             directory,
@@ -58,7 +58,7 @@ final class ServerCommand implements Runnable {
                             Version.text(),
                             connection.output()::note,
                             RUN)
-                    .awaitJoinedOr(exit.told());
+                    .awaitJoinedOr(exit.requested());
         } finally {
             exit.done();
         }

@@ -7,7 +7,7 @@ import dev.covey.cli.output.Qr;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.GivenCertificate;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,7 @@ final class Welcome {
         String path = API + "/users/" + Client.part(user) + "/link";
         JsonNode links = client.get(path).json();
         for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && mayBecomeActive(); i++) {
-            Tasks.pause(Duration.ofMillis(200));
+            TaskRunner.pause(Duration.ofMillis(200));
             links = client.get(path).json();
         }
         if (links.path("links").isEmpty()) {

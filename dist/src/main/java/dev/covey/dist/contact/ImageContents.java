@@ -1,6 +1,6 @@
 package dev.covey.dist.contact;
 
-import dev.covey.runtime.blob.Blobs;
+import dev.covey.runtime.blob.BlobStore;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Downloads images from masters in chunks. Blocks; safe from any thread. */
-public record ImageContents(KnownMasters masters, Blobs blobs) {
+public record ImageContents(KnownMasters masters, BlobStore blobs) {
 
     private static final Duration PART_WITHIN = Duration.ofMinutes(2);
     private static final int OK = 200;
@@ -48,7 +48,7 @@ public record ImageContents(KnownMasters masters, Blobs blobs) {
     /** False if that master does not have it. */
     private boolean fetch(HttpClient client, KnownMasters.Known master, String digest, long bytes)
             throws IOException, InterruptedException {
-        for (long here = blobs.arrived(digest); here < bytes; ) {
+        for (long here = blobs.receivedBytes(digest); here < bytes; ) {
             String path = "/v1/image-contents/" + digest + "?offset=" + here;
             HttpResponse<byte[]> part = part(client, KnownMasters.uri(master.https(), path));
             if (part.statusCode() == UNKNOWN) {

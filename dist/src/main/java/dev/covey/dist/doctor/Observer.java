@@ -8,7 +8,7 @@ import dev.covey.master.connectivity.PortProbe;
 import dev.covey.master.connectivity.ProbeRound;
 import dev.covey.model.HostPort;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class Observer {
         KnownMasters known = new KnownMasters(directory, clock);
         List<Known> masters = masters(known);
         NodeIdentity identity = known.identity();
-        try (Tasks tasks = new Tasks("status")) {
+        try (TaskRunner tasks = new TaskRunner("status")) {
             long deadline = clock.nanos() + client.timeout().multipliedBy(3).toNanos();
             Map<String, List<HostPort>> ports = new LinkedHashMap<>();
             masters.forEach(master -> ports.put(master.id(), endpoints(master, masters)));
@@ -110,7 +110,7 @@ final class Observer {
                 .toList();
     }
 
-    private Future<MasterReply> ask(Known master, String host, NodeIdentity identity, Tasks tasks) {
+    private Future<MasterReply> ask(Known master, String host, NodeIdentity identity, TaskRunner tasks) {
         HostPort address = new HostPort(host, master.https().port());
         var task =
                 new FutureTask<>(

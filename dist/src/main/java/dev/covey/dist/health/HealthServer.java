@@ -1,6 +1,6 @@
 package dev.covey.dist.health;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -46,7 +46,7 @@ public final class HealthServer implements AutoCloseable {
             try (SocketChannel client = server.accept()) {
                 client.write(ByteBuffer.wrap(health.get().toBytes()));
             } catch (IOException e) {
-                Tasks.pause(Duration.ofMillis(50));
+                TaskRunner.pause(Duration.ofMillis(50));
             }
         }
     }

@@ -42,7 +42,7 @@ import dev.covey.dist.program.Version;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Metrics;
@@ -124,12 +124,12 @@ final class AgentPart implements AutoCloseable {
         // driver, so a planned stop loses no usage.
         closing.add(() -> driver.stop(coreOnClose));
         closing.add(() -> meter.finish(coreOnClose == VpnDriver.Core.ENDS));
-        Loop talking = loop("session", session);
+        StepLoop talking = loop("session", session);
         session.onWork(talking::wake);
-        Loop working = loop("worker", worker);
+        StepLoop working = loop("worker", worker);
         desired.onChange(working::wake);
         Disks disks = new Disks(desired, engine);
-        Loop keeping = loop("instances", keeper(desired, engine, restarts, disks, report));
+        StepLoop keeping = loop("instances", keeper(desired, engine, restarts, disks, report));
         wake(keeping, desired, restarts);
         permits.onChange(talking::wake, keeping::wake);
         driver.onChange(working::wake);
@@ -138,7 +138,7 @@ final class AgentPart implements AutoCloseable {
         working.start();
         loop("meter", meter).start();
         keeping.start();
-        others(desired, names, report).forEach(Loop::start);
+        others(desired, names, report).forEach(StepLoop::start);
         loop("disks", disks).start();
         talking.start();
     }
@@ -163,7 +163,7 @@ final class AgentPart implements AutoCloseable {
     }
 
     /** Wakes the container loop on changes that a user may be waiting for. */
-    private void wake(Loop keeping, Desired desired, Restarts restarts) {
+    private void wake(StepLoop keeping, Desired desired, Restarts restarts) {
         desired.onChange(keeping::wake);
         restarts.onAsked(keeping::wake);
         around.images().onSettled(keeping::wake);
@@ -175,8 +175,8 @@ final class AgentPart implements AutoCloseable {
     }
 
     /** Creates the loops that depend only on the desired state. */
-    private List<Loop> others(Desired desired, Names names, Report report) {
-        List<Loop> others =
+    private List<StepLoop> others(Desired desired, Names names, Report report) {
+        List<StepLoop> others =
                 List.of(
                         loop("balancers", new Balancing(desired, proxy, report)),
                         loop("networks", new Networking(desired, tunnels, names, report)));
@@ -263,8 +263,8 @@ final class AgentPart implements AutoCloseable {
                 clock, ProcessLeash.of(around.node().nodeId(), around.directory().root(), clock));
     }
 
-    private Loop loop(String name, Loop.Step step) {
-        return closing.add(new Loop(name, step, around.clock()));
+    private StepLoop loop(String name, StepLoop.Step step) {
+        return closing.add(new StepLoop(name, step, around.clock()));
     }
 
     /**

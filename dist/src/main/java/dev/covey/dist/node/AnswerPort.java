@@ -93,7 +93,7 @@ final class AnswerPort implements AutoCloseable {
 
     /** Falls back to a fresh read, because a standby may not have replicated the token yet. */
     private Optional<String> known(String token) {
-        return in(reader.local(), token).or(() -> reader.fresh().flatMap(now -> in(now, token)));
+        return in(reader.local(), token).or(() -> reader.fresh().flatMap(current -> in(current, token)));
     }
 
     private static Optional<String> in(Resources resources, String token) {

@@ -7,7 +7,7 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.Store;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -54,13 +54,13 @@ final class ChosenAuthority {
 
     /** Applies changes to the trust row; cheap if there are none. */
     void look() {
-        Optional<Row> row = store.view().get(ClusterTrust.ROW);
-        if (row.map(Row::modRevision).orElse(0L) > known.revision()) {
+        Optional<StoreRow> row = store.view().get(ClusterTrust.ROW);
+        if (row.map(StoreRow::modRevision).orElse(0L) > known.revision()) {
             take(row.get());
         }
     }
 
-    private synchronized void take(Row row) {
+    private synchronized void take(StoreRow row) {
         if (row.modRevision() <= known.revision()) {
             return;
         }

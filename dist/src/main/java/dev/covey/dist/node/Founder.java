@@ -5,8 +5,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import java.time.Duration;
 
@@ -43,10 +43,10 @@ final class Founder {
                                                 .formatted(PATIENCE.toSeconds())
                                         + " does not. Is the disk slow or full?"));
             }
-            if (store.leadership().standing().isActive()) {
+            if (store.leadership().leadershipState().isActive()) {
                 found();
             }
-            Tasks.pause(LOOK_AGAIN);
+            TaskRunner.pause(LOOK_AGAIN);
         }
         around.directory().write(around.node().with(around.node().roles()));
     }
@@ -79,7 +79,7 @@ final class Founder {
                         around.ids())
                 .ifPresent(
                         transaction -> {
-                            Outcome _ = store.commit(transaction).toCompletableFuture().join();
+                            CommitOutcome _ = store.commit(transaction).toCompletableFuture().join();
                         });
     }
 }

@@ -9,11 +9,11 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.AccessRole;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,25 +25,25 @@ final class Genesis {
     private Genesis() {}
 
     /** Returns the transaction that initializes the store, or empty if it is initialized. */
-    static Optional<Transaction> of(
-            View view, NodeFile node, String keyPin, String passwordHash, Instant now, Ids ids) {
+    static Optional<StoreTransaction> of(
+            StoreView view, NodeFile node, String keyPin, String passwordHash, Instant now, IdGenerator ids) {
         if (view.get(new Key(Kind.CLUSTER, node.clusterId()).specRow()).isPresent()) {
             return Optional.empty();
         }
-        Draft draft = new Draft(view);
-        draft.create(
+        TransactionBuilder builder = new TransactionBuilder(view);
+        builder.create(
                 ResourceMeta.first(node.clusterId(), node.clusterName(), now),
                 OwnClusterSpec.initial(node.clusterName()));
-        draft.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
-        draft.create(
+        builder.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
+        builder.create(
                 ResourceMeta.first(ids.id(), "admin", now),
                 new AdminSpec(AccessRole.ADMIN, passwordHash, false));
-        draft.audit(
-                Ordered.id(now, ids),
+        builder.audit(
+                TimeOrderedIds.id(now, ids),
                 now,
                 new AuditSpec("root@" + node.name(), "cluster.create", "", node.clusterName()));
         return Optional.of(
-                Transaction.of(draft.conditions(), draft.changes(), "genesis", "new cluster"));
+                StoreTransaction.of(builder.conditions(), builder.changes(), "genesis", "new cluster"));
     }
 
     private static NodeSpec first(NodeFile node, String keyPin) {

@@ -17,7 +17,7 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class Identity {
     private final IdentityDirectory directory;
     private final NodeFile node;
     private final Clock clock;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final MasterKeyFiles masterKeyFiles;
     private volatile Optional<MasterKeys> masterKeys;
     private final ReloadableCredentials member;
@@ -46,7 +46,7 @@ final class Identity {
     private volatile TrustBundle told;
     private volatile List<X509Certificate> console = List.of();
 
-    Identity(DataDirectory data, NodeFile node, Clock clock, Ids ids) {
+    Identity(DataDirectory data, NodeFile node, Clock clock, IdGenerator ids) {
         this.directory = new IdentityDirectory(data.pki());
         this.node = node;
         this.clock = clock;

@@ -9,9 +9,9 @@ import dev.covey.model.ImageSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.blob.Blobs;
+import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -38,23 +38,23 @@ final class Images implements ImageSupply {
         MASTER
     }
 
-    private final Blobs blobs;
+    private final BlobStore blobs;
     private final ImageContents contents;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Map<User, Set<String>> needed = new ConcurrentHashMap<>();
     private volatile boolean master;
     private volatile Runnable settled = () -> {};
 
-    Images(DataDirectory directory, InstantSource clock, Tasks tasks) {
-        this.blobs = new Blobs(directory.images());
+    Images(DataDirectory directory, InstantSource clock, TaskRunner tasks) {
+        this.blobs = new BlobStore(directory.images());
         this.contents = new ImageContents(new KnownMasters(directory, clock), blobs);
         this.tasks = tasks;
     }
 
     /** Returns the store of image files. */
-    Blobs blobs() {
+    BlobStore blobs() {
         return blobs;
     }
 

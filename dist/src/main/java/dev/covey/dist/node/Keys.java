@@ -13,7 +13,7 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
@@ -32,7 +32,7 @@ final class Keys implements Seals, Issuer {
 
     private final Store store;
     private final Clock clock;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final SecretSealer sealer;
     private final String cluster;
     private final ChosenAuthority chosen;
@@ -83,7 +83,7 @@ final class Keys implements Seals, Issuer {
     public CompletionStage<Renewed> renew(String node, byte[] signingRequest, boolean masterKeys) {
         try {
             SigningRequest request = SigningRequest.read(signingRequest);
-            var its = new Resources(store.view()).need(Type.NODE, node);
+            var its = new Resources(store.view()).require(Type.NODE, node);
             String pin = X509Fingerprint.ofKey(request.key());
             return pin.equals(its.spec().keyPin())
                     ? CompletableFuture.completedStage(issue(node, request, masterKeys))
@@ -100,7 +100,7 @@ final class Keys implements Seals, Issuer {
 
     /** Call only with a key pinned for the node: a renewal never changes its identity. */
     private Renewed issue(String node, SigningRequest request, boolean masterKeys) {
-        NodeSpec spec = new Resources(store.view()).need(Type.NODE, node).spec();
+        NodeSpec spec = new Resources(store.view()).require(Type.NODE, node).spec();
         CertificateTemplate order =
                 CertificateTemplate.node(cluster, node, request.key(), Set.of(), Set.of());
         List<X509Certificate> chain = authority().issue(order, clock.instant(), ids::secret);

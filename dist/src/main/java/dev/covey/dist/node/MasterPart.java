@@ -55,9 +55,9 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.link.Door;
@@ -93,7 +93,7 @@ final class MasterPart implements MemberPart {
     private final Links links;
     private final StorePart storePart;
     private final Keys keys;
-    private final Decoded decoded = new Decoded();
+    private final ResourceCache cache = new ResourceCache();
     private final Telemetry telemetry;
     private final ClusterTime time;
     private final ConsoleCertificate certificate;
@@ -142,7 +142,7 @@ final class MasterPart implements MemberPart {
         server = certificate.shown();
         bought = BoughtCertificate.of(node, server);
         issued = new IssuedCertificate(store, keys, server);
-        Reader reader = new Reader(store, decoded, around.clock());
+        Reader reader = new Reader(store, cache, around.clock());
         answers = closing.add(new AnswerPort(around, reader));
         around.images().claim();
         telemetry = new Telemetry();
@@ -185,7 +185,7 @@ final class MasterPart implements MemberPart {
         var parcels = new Parcels(errands, new Steps(commands()), around.images().blobs());
         return new Seat(
                 around.node().nodeId(),
-                new Seat.Storage(store, decoded, store.quorum()),
+                new Seat.Storage(store, cache, store.quorum()),
                 new Seat.Timing(around.clock(), time),
                 around.ids(),
                 keys.secrets(),
@@ -209,15 +209,15 @@ final class MasterPart implements MemberPart {
                                 new SnapshotJob(parcels),
                                 new PullJob(parcels, provisioning.vault()),
                                 new ServerSnapshotJob(
-                                        around.clock(), keys.secrets().opener(), Tasks::pause),
-                                new RolloutJob(around.clock(), Tasks::pause),
+                                        around.clock(), keys.secrets().opener(), TaskRunner::pause),
+                                new RolloutJob(around.clock(), TaskRunner::pause),
                                 new JoinsJob(
                                         new Steps(commands()),
                                         this::line,
                                         keys,
                                         around.ids()::secret,
                                         around.clock(),
-                                        Tasks::pause),
+                                        TaskRunner::pause),
                                 new LeavesJob(new Steps(commands())),
                                 new LookJob(new RemoteClient(time::now, around.tasks()), keys),
                                 new Saving(around, store, time::now).job(keys))),
@@ -241,7 +241,7 @@ final class MasterPart implements MemberPart {
     private SwapJob.Ports swaps() {
         EtcdStore store = storePart.store();
         return new SwapJob.Ports(
-                commands(), store.quorum(), telemetry, around.clock(), Tasks::pause);
+                commands(), store.quorum(), telemetry, around.clock(), TaskRunner::pause);
     }
 
     /** Creates the server that forwards multi-link connections to this node's ports. */
@@ -257,11 +257,11 @@ final class MasterPart implements MemberPart {
     }
 
     private Ports rotations() {
-        return new Ports(commands(), storePart.store().quorum(), around.clock(), Tasks::pause);
+        return new Ports(commands(), storePart.store().quorum(), around.clock(), TaskRunner::pause);
     }
 
     private Commands commands() {
-        return new Commands(storePart.store(), time::now, around.ids(), decoded);
+        return new Commands(storePart.store(), time::now, around.ids(), cache);
     }
 
     private SSLContext agentsTls() {
@@ -302,7 +302,7 @@ final class MasterPart implements MemberPart {
                         around.ids(),
                         around.tasks(),
                         around.images().blobs()),
-                new ApiPorts.State(store, decoded, store.quorum(), telemetry),
+                new ApiPorts.State(store, cache, store.quorum(), telemetry),
                 new ApiPorts.Trust(
                         keys,
                         new PasswordHasher(around.ids()::secret),
@@ -340,7 +340,7 @@ final class MasterPart implements MemberPart {
 
     private byte[] masters(Resources resources) {
         EtcdStore store = storePart.store();
-        var leader = store.leadership().standing().leader();
+        var leader = store.leadership().leadershipState().leader();
         var list = MasterList.signed(MasterList.of(resources, leader), keys::sign);
         return MastersList.text(list).getBytes(StandardCharsets.UTF_8);
     }

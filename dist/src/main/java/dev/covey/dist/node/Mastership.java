@@ -5,7 +5,7 @@ import dev.covey.dist.preflight.Preflight;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class Mastership implements AutoCloseable {
     private Optional<String> damage = Optional.empty();
     private volatile Optional<MemberPart> part = Optional.empty();
     private Optional<WorkerHttpsPort> workerPort = Optional.empty();
-    private Optional<Tasks> tasks = Optional.empty();
+    private Optional<TaskRunner> tasks = Optional.empty();
 
     private long notBefore;
 
@@ -185,7 +185,7 @@ final class Mastership implements AutoCloseable {
 
     private void start() {
 
-        Tasks own = new Tasks("master");
+        TaskRunner own = new TaskRunner("master");
         try {
             MemberPart started = member(around.with(around.node(), own));
             CompletionStage<Void> _ = started.store().ended().thenAccept(end);
@@ -204,7 +204,7 @@ final class Mastership implements AutoCloseable {
 
     private void stop() {
         part.ifPresent(MemberPart::close);
-        tasks.ifPresent(Tasks::close);
+        tasks.ifPresent(TaskRunner::close);
         part = Optional.empty();
         tasks = Optional.empty();
     }

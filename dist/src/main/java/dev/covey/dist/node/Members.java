@@ -10,7 +10,7 @@ import dev.covey.model.Type;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,10 +26,10 @@ final class Members implements MemberPolicy {
     /** How often connections of removed nodes are closed. */
     static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final Supplier<View> view;
+    private final Supplier<StoreView> view;
     private final Predicate<String> vouchedFor;
 
-    Members(Supplier<View> view, Predicate<String> vouchedFor) {
+    Members(Supplier<StoreView> view, Predicate<String> vouchedFor) {
         this.view = view;
         this.vouchedFor = vouchedFor;
     }
@@ -57,7 +57,7 @@ final class Members implements MemberPolicy {
 
     @Override
     public boolean pins(PeerIdentity peer) {
-        View now = view.get();
+        StoreView now = view.get();
         return new Resources(now)
                 .get(Type.NODE, peer.name().id())
                 .filter(node -> KeyChange.fits(now, node, peer.keyPin()))
@@ -66,7 +66,7 @@ final class Members implements MemberPolicy {
 
     /** Whether a node was removed, so that it must not keep the connections that it has. */
     boolean isGone(String id) {
-        View now = view.get();
+        StoreView now = view.get();
         return now.get(new Key(Kind.NODE, id).specRow()).isEmpty()
                 && !now.list(Key.specPrefix(Kind.NODE)).isEmpty()
                 && !vouchedFor.test(id);

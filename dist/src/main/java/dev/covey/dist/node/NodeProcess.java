@@ -5,9 +5,9 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Standing;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
@@ -35,8 +35,8 @@ final class NodeProcess implements RunningNode {
     NodeProcess(DataDirectory directory, NodeFile node, Path home) {
         SecretFile.delete(directory.ready());
         Clock clock = Clock.system();
-        Ids ids = Ids.secure();
-        Tasks tasks = new Tasks("node");
+        IdGenerator ids = IdGenerator.secure();
+        TaskRunner tasks = new TaskRunner("node");
         Identity identity = new Identity(directory, node, clock, ids);
         around =
                 new Surroundings(
@@ -81,7 +81,7 @@ final class NodeProcess implements RunningNode {
                 asked = around.clock().nanos();
                 LOG.warn("not ready yet, still trying: {}", missing());
             }
-            Tasks.pause(LOOK_AGAIN);
+            TaskRunner.pause(LOOK_AGAIN);
         }
     }
 
@@ -95,8 +95,8 @@ final class NodeProcess implements RunningNode {
     }
 
     private static boolean led(EtcdStore store) {
-        Standing standing = store.leadership().standing();
-        return standing.role() != Standing.Role.NONE && standing.leader().isPresent();
+        LeadershipState state = store.leadership().leadershipState();
+        return state.role() != LeadershipState.Role.NONE && state.leader().isPresent();
     }
 
     private String missing() {

@@ -19,7 +19,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
@@ -52,7 +52,7 @@ final class Provisioning implements Provisioner, PackageSource {
                         installer(),
                         () -> masters(new Resources(store.view())),
                         invitation,
-                        Tasks::pause));
+                        TaskRunner::pause));
     }
 
     /** Installs the program on servers. */

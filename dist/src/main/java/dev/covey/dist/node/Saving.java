@@ -6,7 +6,7 @@ import dev.covey.master.backup.BackupJob;
 import dev.covey.master.backup.Places;
 import dev.covey.master.backup.archive.Archive;
 import dev.covey.master.command.Seals;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
 
@@ -32,7 +32,7 @@ record Saving(Surroundings around, EtcdStore store, InstantSource time) {
         NodeFile node = around.node();
         Identity identity = around.identity();
 
-        View view = store.confirmedView().toCompletableFuture().join();
+        StoreView view = store.confirmedView().toCompletableFuture().join();
         return new Archive(
                 new Archive.Origin(node.clusterId(), node.nodeId(), time.instant(), Version.text()),
                 identity.authorities(),

@@ -14,7 +14,7 @@ import dev.covey.pki.tls.MemberTrustManager;
 import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
 import dev.covey.store.StoreConfig;
@@ -29,7 +29,7 @@ final class StorePart implements MemberPart {
 
     private final Links links;
     private final ListedMasters listed;
-    private final Decoded decoded = new Decoded();
+    private final ResourceCache cache = new ResourceCache();
     private final Members members;
     private final SSLContext tls;
     private final EtcdStore store;
@@ -56,7 +56,7 @@ final class StorePart implements MemberPart {
                         around.directory().store(),
                         Home.etcd(),
                         view ->
-                                new Resources(view, decoded)
+                                new Resources(view, cache)
                                         .get(Type.OWN_CLUSTER, node.clusterId())
                                         .map(cluster -> cluster.spec().electionTimeout())
                                         .orElse(OwnClusterSpec.DEFAULT_ELECTION_TIMEOUT));
@@ -84,7 +84,7 @@ final class StorePart implements MemberPart {
     }
 
     private Optional<NodeSpec> spec(String node) {
-        return new Resources(store.view(), decoded).get(Type.NODE, node).map(Resource::spec);
+        return new Resources(store.view(), cache).get(Type.NODE, node).map(Resource::spec);
     }
 
     /** Admits masters and witnesses to the members' port, and no worker. */

@@ -16,7 +16,7 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +61,7 @@ final class WorkerCertificates {
      * Prepares the certificates on a master that is about to give up its keys, so that its first
      * handshake as a worker depends on no other node.
      */
-    static void inherit(Surroundings around, View view) {
+    static void inherit(Surroundings around, StoreView view) {
         NodeFile node = around.node();
         try {
             MasterKeys keys = around.identity().masterKeys();

@@ -7,7 +7,7 @@ import dev.covey.master.subscription.relay.SubscriptionRelay;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     /** Starts to listen. If the port is taken, the node logs that and runs without it. */
     WorkerHttpsPort(Surroundings node, Links links, AgentPart agent) {
-        this.around = node.with(node.node(), new Tasks("worker-https"));
+        this.around = node.with(node.node(), new TaskRunner("worker-https"));
         this.agent = agent;
         this.masters = new HttpsMasterChannel(around, links);
         var relay = new SubscriptionRelay(masters, cache(around));

@@ -3,7 +3,7 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.contact.Reach;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.store.OfflineStore;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record OwnCopy(
 
     /** Creates the summary from the database on disk. */
     static OwnCopy of(OfflineStore.Contents disk) {
-        View view = new KeySpaceView(disk.keys());
+        StoreView view = new KeySpaceView(disk.keys());
         return new OwnCopy(
                 view.incarnation(),
                 false,

@@ -18,8 +18,8 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
@@ -36,7 +36,7 @@ import java.util.Set;
  *
  * @param clock this machine's clock
  */
-public record Restoration(DataDirectory directory, InstantSource clock, Ids ids) {
+public record Restoration(DataDirectory directory, InstantSource clock, IdGenerator ids) {
 
     /** Restores the backup; erases the directory on failure. */
     public NodeFile restore(Archive archive, NodePlan plan) {
@@ -44,7 +44,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
         try {
             directory.prepare();
             Resource<NodeSpec, NodeStatus> old =
-                    resources(archive.state()).need(Type.NODE, archive.origin().node());
+                    resources(archive.state()).require(Type.NODE, archive.origin().node());
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
             KeySpace state = state(archive, node, key.pin());
@@ -60,7 +60,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
     /** Returns the public address of the master that wrote the backup. */
     public static String formerAddress(Archive archive) {
         return resources(archive.state())
-                .need(Type.NODE, archive.origin().node())
+                .require(Type.NODE, archive.origin().node())
                 .spec()
                 .publicAddress();
     }
@@ -114,8 +114,8 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                                 node.name());
         NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
         KeySpace first = epoch.after(archive.state());
-        Resources now = resources(first);
-        Resource<NodeSpec, NodeStatus> old = now.need(Type.NODE, node.nodeId());
+        Resources current = resources(first);
+        Resource<NodeSpec, NodeStatus> old = current.require(Type.NODE, node.nodeId());
         NodeSpec was = old.spec();
         NodeSpec spec =
                 new NodeSpec(
@@ -127,9 +127,9 @@ public record Restoration(DataDirectory directory, InstantSource clock, Ids ids)
                         keyPin,
                         was.availability(),
                         was.coefficientMilli());
-        Draft draft = new Draft(now.view()).update(old, spec);
-        underWay(now).forEach(draft::delete);
-        return first.apply(PreparedTransaction.writes(draft.changes()));
+        TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
+        underWay(current).forEach(builder::delete);
+        return first.apply(PreparedTransaction.writes(builder.changes()));
     }
 
     /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */

@@ -9,7 +9,7 @@ import dev.covey.master.rows.Recovery;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public record Succession(DataDirectory directory) {
     }
 
     /** Creates a single-master database from this replica and returns the old one's new path. */
-    public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, Ids ids) {
+    public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
         NodeFile node = plan.node();
         try {
             KeySpace state = epoch(recovery(plan, survivor, now), ids).after(survivor.keys());
@@ -70,7 +70,7 @@ public record Succession(DataDirectory directory) {
         SecretFile.delete(marker());
     }
 
-    private static NewEpoch epoch(Recovery recovery, Ids ids) {
+    private static NewEpoch epoch(Recovery recovery, IdGenerator ids) {
         String source = "what master '%s' had".formatted(recovery.name());
         return new NewEpoch(recovery, "quorum.recover", "quorum_recovered", source, ids);
     }

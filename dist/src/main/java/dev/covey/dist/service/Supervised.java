@@ -2,7 +2,7 @@ package dev.covey.dist.service;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +142,7 @@ final class Supervised implements Background {
             if (processes.stream().noneMatch(ProcessHandle::isAlive)) {
                 return true;
             }
-            Tasks.pause(LOOK);
+            TaskRunner.pause(LOOK);
         }
         return false;
     }

@@ -4,7 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -33,7 +33,7 @@ final class Attempt {
     }
 
     private final Work work;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final CountDownLatch joined = new CountDownLatch(1);
     private final CountDownLatch told = new CountDownLatch(1);
     private final List<String> notes = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Attempt {
     private List<String> consoles = List.of();
     private Stage stage = Stage.IDLE;
 
-    Attempt(Work work, Tasks tasks) {
+    Attempt(Work work, TaskRunner tasks) {
         this.work = work;
         this.tasks = tasks;
     }

@@ -20,8 +20,8 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -53,17 +53,17 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
 
     private final HttpServer.Listen listen;
     private final Clock clock;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final String fingerprint;
     private @Nullable Function<Request, Response> door;
     private @Nullable HttpServer server;
     private boolean closed;
     private @Nullable Problem lost;
 
-    PagePort(NodePlan plan, Clock clock, Tasks tasks) {
+    PagePort(NodePlan plan, Clock clock, TaskRunner tasks) {
         this.clock = clock;
         this.tasks = tasks;
-        CertificateAuthority authority = CertificateAuthority.create("unjoined", clock.instant(), Ids.secure()::secret);
+        CertificateAuthority authority = CertificateAuthority.create("unjoined", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(
@@ -77,7 +77,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
                         key.privateKey(),
                         List.of(
                                 authority
-                                        .issue(order, clock.instant(), Ids.secure()::secret)
+                                        .issue(order, clock.instant(), IdGenerator.secure()::secret)
                                         .getFirst()));
         TrustBundle none = new TrustBundle(List.of(authority.certificate()));
         SSLContext tls =
@@ -125,7 +125,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
                     lost = e.problem();
                     return;
                 }
-                Tasks.pause(PAUSE);
+                TaskRunner.pause(PAUSE);
             }
         }
     }

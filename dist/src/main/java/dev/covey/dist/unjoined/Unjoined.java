@@ -7,8 +7,8 @@ import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.JoinString;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,8 +69,8 @@ public final class Unjoined {
 
     /** Returns true once the machine has joined, and false when the latch opens before that. */
     public boolean awaitJoinedOr(CountDownLatch end) {
-        MachineCode code = new MachineCode(Ids.secure()::secret, clock);
-        try (Tasks tasks = new Tasks("unjoined");
+        MachineCode code = new MachineCode(IdGenerator.secure()::secret, clock);
+        try (TaskRunner tasks = new TaskRunner("unjoined");
                 CodeFile file = CodeFile.write(folder, directory, code)) {
             try (PagePort port = new PagePort(plan, clock, tasks)) {
                 Attempt attempt = new Attempt((string, notes) -> join(string, notes, port), tasks);
@@ -123,7 +123,7 @@ public final class Unjoined {
         }
         // The page polls every second; the timeout covers a closed browser.
         if (opens(attempt.told(), LONGEST_FAREWELL)) {
-            Tasks.pause(LAST_ANSWER);
+            TaskRunner.pause(LAST_ANSWER);
         }
         return true;
     }

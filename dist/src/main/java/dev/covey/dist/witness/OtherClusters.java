@@ -5,7 +5,7 @@ import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.node.RunningNode;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class OtherClusters implements AutoCloseable {
 
     private final DataDirectory first;
     private final Path home;
-    private final Tasks tasks = new Tasks("witness");
+    private final TaskRunner tasks = new TaskRunner("witness");
     private final Set<Path> seen = ConcurrentHashMap.newKeySet();
     private final CountDownLatch end = new CountDownLatch(1);
     private final Phaser running = new Phaser(1);

@@ -2,7 +2,7 @@ package dev.covey.dist.acceptance;
 
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Running;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class MasterChurnTest {
         System.out.println("MasterChurnTest: -Dcovey.seed=" + seed);
         Machines.play(
                 machines -> {
-                    try (Tasks tasks = new Tasks("churn")) {
+                    try (TaskRunner tasks = new TaskRunner("churn")) {
                         new Churn(machines, new Random(seed), tasks).run();
                     }
                 });
@@ -57,14 +57,14 @@ final class MasterChurnTest {
     private static final class Churn {
         private final Machines machines;
         private final Random random;
-        private final Tasks tasks;
+        private final TaskRunner tasks;
         private final List<Host> hosts;
         private final List<Host> masters = new ArrayList<>();
         private final Map<Host, Running> processes = new LinkedHashMap<>();
         private final Map<Host, String> joins = new HashMap<>();
         private final CountingWriter writer;
 
-        Churn(Machines machines, Random random, Tasks tasks) {
+        Churn(Machines machines, Random random, TaskRunner tasks) {
             this.machines = machines;
             this.random = random;
             this.tasks = tasks;
@@ -217,7 +217,7 @@ final class MasterChurnTest {
                     "%s: %s %s on %s after %d ms%n", step, kind, program, victim.name(), millis);
             return CompletableFuture.runAsync(
                     () -> {
-                        Tasks.pause(Duration.ofMillis(millis));
+                        TaskRunner.pause(Duration.ofMillis(millis));
                         inflict(victim, kind, program);
                     },
                     tasks);
@@ -226,7 +226,7 @@ final class MasterChurnTest {
         private void inflict(Host victim, String kind, String program) {
             if (kind.equals("cut")) {
                 victim.unplug();
-                Tasks.pause(OUTAGE);
+                TaskRunner.pause(OUTAGE);
                 victim.plug();
                 return;
             }
@@ -234,7 +234,7 @@ final class MasterChurnTest {
             String pid = victim.tried(SHORT, "pgrep -ox " + program + " || pgrep -ox java").strip();
             victim.tried(SHORT, "kill -" + kind + " " + pid);
             if (kind.equals("STOP")) {
-                Tasks.pause(OUTAGE);
+                TaskRunner.pause(OUTAGE);
                 victim.tried(SHORT, "kill -CONT " + pid);
                 Objects.requireNonNull(processes.get(victim)).signal("CONT");
             }

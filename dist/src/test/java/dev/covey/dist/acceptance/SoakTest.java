@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Running;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class SoakTest {
         Machines.play(
                 machines -> {
                     SoakCluster cluster = new SoakCluster(machines);
-                    try (Tasks tasks = new Tasks("soak")) {
+                    try (TaskRunner tasks = new TaskRunner("soak")) {
                         cluster.start();
                         publishBalancers(cluster);
                         var _ = tasks.every(Duration.ofSeconds(1), () -> publishBalancers(cluster));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ final class BundleTest {
         Path running = home.resolve("running");
         packer("sleep 1000 & echo $! >'" + running + "'; wait");
         Bundle bundle = new Bundle(home, folder);
-        try (Tasks tasks = new Tasks("test")) {
+        try (TaskRunner tasks = new TaskRunner("test")) {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             tasks.execute(
                     () -> {

@@ -9,7 +9,7 @@ import dev.covey.dist.doctor.Finding.Verdict;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
 import java.net.ServerSocket;
@@ -53,7 +53,7 @@ final class DoctorTest {
                         Optional.empty(),
                         Optional.empty());
         Clock clock = Clock.system();
-        new Founding(clock, Ids.secure())
+        new Founding(clock, IdGenerator.secure())
                 .found(directory, "c1", plan, Set.of(NodeRole.MASTER), "a long first password");
         return directory;
     }

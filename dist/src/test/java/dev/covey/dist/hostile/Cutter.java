@@ -1,6 +1,6 @@
 package dev.covey.dist.hostile;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,7 +22,7 @@ final class Cutter implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final int CHUNK = 16 * 1024;
 
-    private final Tasks tasks = new Tasks("cutter");
+    private final TaskRunner tasks = new TaskRunner("cutter");
     private final ServerSocket door;
     private final int port;
     private final int which;
@@ -71,7 +71,7 @@ final class Cutter implements AutoCloseable {
                 cut.set(true);
                 end(client, server);
             }
-            Tasks.pause(LOOK);
+            TaskRunner.pause(LOOK);
         }
     }
 
@@ -82,7 +82,7 @@ final class Cutter implements AutoCloseable {
             byte[] chunk = new byte[CHUNK];
             for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
                 if (heldUp) {
-                    Tasks.pause(HELD_UP);
+                    TaskRunner.pause(HELD_UP);
                 }
                 out.write(chunk, 0, n);
                 out.flush();

@@ -12,8 +12,8 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.client.GrpcDialer;
 import dev.covey.wire.client.Line;
 import dev.covey.wire.client.Listener;
@@ -92,14 +92,14 @@ final class Joiners {
 
     /** A node of another cluster, with the names of this one. */
     private Member foreign() throws IOException {
-        CertificateAuthority authority = CertificateAuthority.create("another", Instant.now(), Ids.secure()::secret);
+        CertificateAuthority authority = CertificateAuthority.create("another", Instant.now(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 CertificateTemplate.node("another", "n1", key.publicKey(), Set.of(), Set.of());
         return new Member(
                 new TlsCredentials(
                         key.privateKey(),
-                        authority.issue(order, Instant.now(), Ids.secure()::secret)),
+                        authority.issue(order, Instant.now(), IdGenerator.secure()::secret)),
                 new TrustBundle(List.of(authority.certificate())));
     }
 
@@ -146,7 +146,7 @@ final class Joiners {
 
     private void session(Member member, FromAgent message, int times) throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
-        try (Tasks tasks = new Tasks("mallory");
+        try (TaskRunner tasks = new TaskRunner("mallory");
                 GrpcDialer dialer = new GrpcDialer(member::tls, tasks)) {
             HostPort port = new HostPort("127.0.0.1", node.port(4));
             Line line = dialer.dial(self(), port, new Listening(closed));

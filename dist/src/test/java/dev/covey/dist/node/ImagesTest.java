@@ -3,7 +3,7 @@ package dev.covey.dist.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class ImagesTest {
         Path content = directory.images().resolve("ab".repeat(32));
         Files.createDirectories(directory.images());
         Files.writeString(content, "the only copy");
-        try (Tasks tasks = new Tasks("test")) {
+        try (TaskRunner tasks = new TaskRunner("test")) {
             Images images = new Images(directory, Clock.system(), tasks);
             images.claim();
             images.keepOnly(Set.of());

@@ -13,7 +13,7 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ final class PreviousVersionDataTest {
 
     private static void assertOldMastersCanReadRewrittenRows(Resources resources) {
         for (Kind kind : Kind.values()) {
-            for (Row row : resources.view().list(Key.specPrefix(kind))) {
+            for (StoreRow row : resources.view().list(Key.specPrefix(kind))) {
                 JsonNode stored = Json.readTree(row.value()).path("spec");
                 byte[] rewritten = Json.bytes(Json.read(stored, kind.specType()));
                 assertKeepsFields(kind.word(), stored, Json.readTree(rewritten));

@@ -18,7 +18,7 @@ import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.store.OfflineStore;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An empty machine takes the place of the master {@code m3}, which wrote the backup. */
 class RestorationTest {
 
-    private static final Ids IDS = Ids.secure();
+    private static final IdGenerator IDS = IdGenerator.secure();
     private static final NodePlan PLAN =
             new NodePlan(
                     "new-machine",
@@ -72,12 +72,12 @@ class RestorationTest {
         assertThat(survivor.voters()).containsExactly("m3");
         NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
         NodeSpec spec =
-                new Resources(new KeySpaceView(survivor.keys())).need(Type.NODE, "m3").spec();
+                new Resources(new KeySpaceView(survivor.keys())).require(Type.NODE, "m3").spec();
         assertThat(spec.keyPin())
                 .isEqualTo(identity.key().pin())
                 .isNotEqualTo(
                         new Resources(new KeySpaceView(archive.state()))
-                                .need(Type.NODE, "m3")
+                                .require(Type.NODE, "m3")
                                 .spec()
                                 .keyPin());
         assertThat(spec.address()).isEqualTo("10.0.0.9");

@@ -10,7 +10,7 @@ import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.store.OfflineStore;
 import java.time.Instant;
@@ -28,7 +28,7 @@ final class Scene {
     /** The database of a cluster in use. */
     static KeySpace state() {
         MemoryStore store = MemoryStore.single("m3");
-        Seed seed = new Seed(store);
+        ResourceSeeder seed = new ResourceSeeder(store);
         seed.cluster(CLUSTER)
                 .node("m1", NodeRole.MASTER, NodeRole.WORKER)
                 .node("m2", NodeRole.MASTER)

@@ -6,9 +6,9 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.master.rows.Recovery;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class SuccessionTest {
     void founded() throws IOException {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
-        Scene.offline().create(directory.store(), Scene.state(), Ids.secure());
+        Scene.offline().create(directory.store(), Scene.state(), IdGenerator.secure());
     }
 
     private Path recover() {
@@ -41,7 +41,7 @@ class SuccessionTest {
                 Candidate.of(before, "m3").stream().map(Candidate::id).map(Scene::silent).toList();
         RecoveryPlan plan = new RecoveryPlan(Scene.node(), OwnCopy.of(survivor), others);
         assertThat(plan.refusal(false)).isEmpty();
-        return new Succession(directory).begin(plan, survivor, Scene.NOW, Ids.secure());
+        return new Succession(directory).begin(plan, survivor, Scene.NOW, IdGenerator.secure());
     }
 
     private OfflineStore.Contents now() {
@@ -57,7 +57,7 @@ class SuccessionTest {
         assertThat(view.incarnation()).isEqualTo(2);
         assertThat(view.revision()).isGreaterThan(LEAP);
         assertThat(view.keys().floor()).isGreaterThanOrEqualTo(LEAP);
-        assertThat(Incarnation.of(Scene.offline().read(kept).keys())).isEqualTo(1);
+        assertThat(StoreIncarnation.of(Scene.offline().read(kept).keys())).isEqualTo(1);
         assertThat(directory.root().resolve("store-recovered")).doesNotExist();
     }
 

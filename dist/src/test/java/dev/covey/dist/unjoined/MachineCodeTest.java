@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -28,7 +28,7 @@ class MachineCodeTest {
                     return Instant.EPOCH;
                 }
             };
-    private final MachineCode code = new MachineCode(Ids.secure()::secret, clock);
+    private final MachineCode code = new MachineCode(IdGenerator.secure()::secret, clock);
 
     private String refusal(String given) {
         try {

@@ -11,8 +11,8 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class UnjoinedTest {
     private final CountDownLatch end = new CountDownLatch(1);
     private final CompletableFuture<String> said = new CompletableFuture<>();
     private final CompletableFuture<Boolean> joined = new CompletableFuture<>();
-    private final Tasks tasks = new Tasks("test");
+    private final TaskRunner tasks = new TaskRunner("test");
 
     @SuppressWarnings("NullAway.Init")
     private Visitor visitor;
@@ -101,8 +101,8 @@ class UnjoinedTest {
         return new JoinString(
                         List.of(new HostPort("127.0.0.1", port)),
                         "ab".repeat(32),
-                        Ids.secure().id(),
-                        JoinSecret.generate(Ids.secure()::secret),
+                        IdGenerator.secure().id(),
+                        JoinSecret.generate(IdGenerator.secure()::secret),
                         Set.of(role),
                         Instant.parse("2100-01-01T00:00:00Z"))
                 .text();

@@ -53,7 +53,7 @@ public record DomainJob(Steps steps, Seals seals, Clock clock) implements Job {
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
         String id = Objects.requireNonNull(context.spec().parameters().get(DomainRecord.DOMAIN));
-        Resource<DomainSpec, NoStatus> domain = context.resources().need(Type.DOMAIN, id);
+        Resource<DomainSpec, NoStatus> domain = context.resources().require(Type.DOMAIN, id);
         AcmeSettings settings = domain.spec().acme().orElseThrow();
         DomainAccount account = DomainAccount.of(context.resources().view()).orElseThrow();
         leadsHere(domain.name(), account);

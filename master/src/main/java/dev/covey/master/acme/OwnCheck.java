@@ -1,6 +1,6 @@
 package dev.covey.master.acme;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +33,7 @@ record OwnCheck(Clock clock) {
                 if (clock.since(since).compareTo(PATIENCE) > 0) {
                     return false;
                 }
-                Tasks.pause(AGAIN);
+                TaskRunner.pause(AGAIN);
             }
             return true;
         }

@@ -1,11 +1,11 @@
 package dev.covey.master.address;
 
 import dev.covey.model.VirtualIp;
-import dev.covey.runtime.control.Effector;
-import dev.covey.runtime.control.Scope;
+import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -57,11 +57,11 @@ public final class Tenure {
     }
 
     /** Returns an executor that runs each {@link HoldEffect} on its own thread. */
-    public Effector effector(Executor threads) {
-        return Effector.blocking(threads, (effect, scope) -> hold((HoldEffect) effect, scope));
+    public EffectExecutor effector(Executor threads) {
+        return EffectExecutor.blocking(threads, (effect, scope) -> hold((HoldEffect) effect, scope));
     }
 
-    private String hold(HoldEffect effect, Scope scope) throws InterruptedException {
+    private String hold(HoldEffect effect, EffectScope scope) throws InterruptedException {
         VirtualIp ip = effect.ip();
         BooleanSupplier over = () -> scope.stopped() || !isWanted(ip);
         if (effect.waits()) {
@@ -86,7 +86,7 @@ public final class Tenure {
     }
 
     /** Renews the lease; returns false if that took too long to be safe. */
-    private boolean renew(VirtualIp ip, Scope scope) throws InterruptedException {
+    private boolean renew(VirtualIp ip, EffectScope scope) throws InterruptedException {
         long asked = clock.nanos();
         scope.confirmNow();
         if (clock.since(asked).compareTo(STEP) >= 0) {
@@ -100,12 +100,12 @@ public final class Tenure {
         return !late;
     }
 
-    private void tell(VirtualIp ip, Scope scope, int renewals) {
+    private void tell(VirtualIp ip, EffectScope scope, int renewals) {
         if (renewals <= ANNOUNCEMENTS) {
             host.announce(ip);
         }
         if (renewals == 1) {
-            scope.tell(HoldEffect.HELD, ip.address() + " is held");
+            scope.reportProgress(HoldEffect.HELD, ip.address() + " is held");
         }
     }
 
@@ -120,7 +120,7 @@ public final class Tenure {
     private void pause(Duration time, BooleanSupplier over) throws InterruptedException {
         long began = clock.nanos();
         while (clock.since(began).compareTo(time) < 0 && !over.getAsBoolean()) {
-            Tasks.pause(LOOK);
+            TaskRunner.pause(LOOK);
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

@@ -13,13 +13,13 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.runtime.blob.Blobs;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -41,15 +41,15 @@ public record ApiPorts(String self, Machine machine, State state, Trust trust, O
      * @param time cluster time, as far as this master knows it
      * @param images image contents on this master's disk
      */
-    public record Machine(Clock clock, InstantSource time, Ids ids, Tasks tasks, Blobs images) {}
+    public record Machine(Clock clock, InstantSource time, IdGenerator ids, TaskRunner tasks, BlobStore images) {}
 
     /**
      * The cluster's state.
      *
-     * @param decoded cache of decoded rows, shared by all readers on this master
+     * @param cache cache of decoded rows, shared by all readers on this master
      * @param telemetry live node metrics, collected by the active master
      */
-    public record State(Store store, Decoded decoded, Quorum quorum, Telemetry telemetry) {}
+    public record State(Store store, ResourceCache cache, QuorumMembership quorum, Telemetry telemetry) {}
 
     /**
      * Secrets and certificates.

@@ -10,7 +10,7 @@ import dev.covey.master.command.Seals;
 import dev.covey.master.fleet.Lookout;
 import dev.covey.master.fleet.RemoteClient;
 import dev.covey.master.fleet.Sights;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 
 /**
  * Wires up the API components that link to other clusters, poll them and forward requests to them.
@@ -42,7 +42,7 @@ final class LinkedClusters {
         return new Linking(desk, client, sights, seals, machine.ids());
     }
 
-    Tasks.Cancel look(Tasks tasks) {
+    TaskRunner.Cancel look(TaskRunner tasks) {
         return new Lookout(reader::local, client, seals, sights, machine.time()).start(tasks);
     }
 }

@@ -73,8 +73,8 @@ import dev.covey.master.subscription.choice.Boards;
 import dev.covey.master.webhook.Messenger;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,7 +99,7 @@ public final class MasterApi implements AutoCloseable {
 
     private final HttpServer server;
     private final Optional<HttpServer> local;
-    private final List<Tasks.Cancel> looking;
+    private final List<TaskRunner.Cancel> looking;
 
     /**
      * Starts the server; fails if the address is in use.
@@ -115,7 +115,7 @@ public final class MasterApi implements AutoCloseable {
                     building.gauges.answered(response.status());
                     return response;
                 };
-        Tasks tasks = ports.machine().tasks();
+        TaskRunner tasks = ports.machine().tasks();
         server = HttpServer.start(listen, handler, ports.machine().clock(), tasks);
         local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
         looking =
@@ -152,7 +152,7 @@ public final class MasterApi implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.forEach(Tasks.Cancel::cancel);
+        looking.forEach(TaskRunner.Cancel::cancel);
         local.ifPresent(HttpServer::close);
         server.close();
     }
@@ -175,8 +175,8 @@ public final class MasterApi implements AutoCloseable {
             this.ports = ports;
             ApiPorts.Machine machine = ports.machine();
             ApiPorts.State state = ports.state();
-            Decoded decoded = state.decoded();
-            this.reader = new Reader(state.store(), decoded, machine.clock());
+            ResourceCache cache = state.cache();
+            this.reader = new Reader(state.store(), cache, machine.clock());
             this.abroad = new LinkedClusters(ports, reader);
             this.live =
                     new Live(
@@ -185,7 +185,7 @@ public final class MasterApi implements AutoCloseable {
                             state.store().leadership(),
                             new ResourceViews(abroad.sights()),
                             () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
-            Commands commands = new Commands(state.store(), machine.time(), machine.ids(), decoded);
+            Commands commands = new Commands(state.store(), machine.time(), machine.ids(), cache);
             this.desk = new Desk(reader, live, commands);
             this.authenticator = new Authenticator(machine.time(), ports.trust().root());
             this.lists =

@@ -3,13 +3,13 @@ package dev.covey.master.command;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,40 +44,40 @@ final class Attempt {
         return store.confirmedView().thenCompose(this::judge).exceptionallyCompose(Attempt::failed);
     }
 
-    private CompletionStage<Done> judge(View view) {
+    private CompletionStage<Done> judge(StoreView view) {
         since = since < 0 ? view.revision() : since;
         RequestId id = RequestId.of(actor.name(), asked.id(), asked.body(), since);
-        Optional<Outcome> earlier = view.outcomeOf(id);
+        Optional<CommitOutcome> earlier = view.outcomeOf(id);
         if (earlier.isPresent()) {
             return concluded(earlier.get(), Optional.empty());
         }
         Moment moment = judging.moment(view, actor);
         Drafted drafted = command.draft(moment);
-        if (drafted.draft().isEmpty()) {
+        if (drafted.builder().isEmpty()) {
             return done(new Done(present(drafted), view.revision(), Optional.empty(), false));
         }
-        Judging.checkNames(view, drafted.draft());
-        Transaction transaction = judging.transaction(moment, command, drafted);
+        Judging.checkNames(view, drafted.builder());
+        StoreTransaction transaction = judging.transaction(moment, command, drafted);
         return store.commit(drafted.last() ? transaction.withId(id) : transaction)
                 .thenCompose(outcome -> concluded(outcome, Optional.of(drafted)));
     }
 
-    private CompletionStage<Done> concluded(Outcome outcome, Optional<Drafted> drafted) {
+    private CompletionStage<Done> concluded(CommitOutcome outcome, Optional<Drafted> drafted) {
         return switch (outcome) {
-            case Outcome.Done _ when drafted.isPresent() && !drafted.get().last() -> again();
-            case Outcome.Done(long revision, boolean repeated) when drafted.isEmpty() || repeated ->
+            case CommitOutcome.Done _ when drafted.isPresent() && !drafted.get().last() -> again();
+            case CommitOutcome.Done(long revision, boolean repeated) when drafted.isEmpty() || repeated ->
                     done(Earlier.done(store.view(), command.kind(), revision));
-            case Outcome.Done(long revision, boolean _) ->
+            case CommitOutcome.Done(long revision, boolean _) ->
                     done(
                             new Done(
                                     present(drafted.orElseThrow()),
                                     revision,
                                     drafted.orElseThrow().secret(),
                                     false));
-            case Outcome.Refused(StoreRefusal.Conflict _) when drafted.isPresent() -> again();
-            case Outcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
-            case Outcome.NotLeader _ -> throw unavailable("this master is not the active one");
-            case Outcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(asked.id()));
+            case CommitOutcome.Refused(StoreRefusal.Conflict _) when drafted.isPresent() -> again();
+            case CommitOutcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
+            case CommitOutcome.NotLeader _ -> throw unavailable("this master is not the active one");
+            case CommitOutcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(asked.id()));
         };
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.master.command;
 
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.store.Store;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
@@ -16,26 +16,26 @@ public final class Commands {
 
     private final Store store;
     private final InstantSource time;
-    private final Ids ids;
-    private final Decoded decoded;
+    private final IdGenerator ids;
+    private final ResourceCache cache;
     private final Lanes lanes = new Lanes();
 
     /**
      * Creates a runner.
      *
      * @param time cluster time
-     * @param decoded the cache shared by all readers of this store
+     * @param cache the cache shared by all readers of this store
      */
-    public Commands(Store store, InstantSource time, Ids ids, Decoded decoded) {
+    public Commands(Store store, InstantSource time, IdGenerator ids, ResourceCache cache) {
         this.store = store;
         this.time = time;
         this.ids = ids;
-        this.decoded = decoded;
+        this.cache = cache;
     }
 
     /** Evaluates a function against the latest confirmed state without changing anything. */
     public <T> CompletionStage<T> ask(Actor actor, Function<Moment, T> question) {
-        Judging judging = new Judging(time, ids, decoded);
+        Judging judging = new Judging(time, ids, cache);
         return store.confirmedView().thenApply(view -> question.apply(judging.moment(view, actor)));
     }
 
@@ -45,7 +45,7 @@ public final class Commands {
      */
     public CompletionStage<Done> run(Actor actor, Asked asked, Command command) {
         Attempt attempt =
-                new Attempt(store, new Judging(time, ids, decoded), actor, asked, command);
+                new Attempt(store, new Judging(time, ids, cache), actor, asked, command);
         return command.lane()
                 .map(lane -> lanes.inTurn(lane, attempt::begin))
                 .orElseGet(attempt::begin);

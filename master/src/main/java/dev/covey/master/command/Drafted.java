@@ -1,13 +1,13 @@
 package dev.covey.master.command;
 
 import dev.covey.model.Key;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 
 /**
  * The changes that a command wants committed, with their audit details.
  *
- * @param draft empty if nothing needs to change
+ * @param builder empty if nothing needs to change
  * @param subject the affected resource
  * @param detail one line for the audit log, without secrets
  * @param secret shown to the caller once, such as a new token
@@ -15,21 +15,21 @@ import java.util.Optional;
  *     after this part
  */
 public record Drafted(
-        Draft draft, Key subject, String detail, Optional<String> secret, boolean last) {
+        TransactionBuilder builder, Key subject, String detail, Optional<String> secret, boolean last) {
 
     /** Creates a complete plan without a secret. */
-    public static Drafted of(Draft draft, Key subject, String detail) {
-        return new Drafted(draft, subject, detail, Optional.empty(), true);
+    public static Drafted of(TransactionBuilder builder, Key subject, String detail) {
+        return new Drafted(builder, subject, detail, Optional.empty(), true);
     }
 
     /** Returns a copy with a secret that is shown once. */
     public Drafted showing(String once) {
-        return new Drafted(draft, subject, detail, Optional.of(once), last);
+        return new Drafted(builder, subject, detail, Optional.of(once), last);
     }
 
     /** Returns a copy marked as partial, after which the command is planned again. */
     public Drafted part() {
-        return new Drafted(draft, subject, detail, secret, false);
+        return new Drafted(builder, subject, detail, secret, false);
     }
 
     /** Omits the secret. */

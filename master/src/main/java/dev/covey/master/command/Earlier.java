@@ -7,8 +7,8 @@ import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,7 +17,7 @@ final class Earlier {
 
     private Earlier() {}
 
-    static Done done(View view, Kind kind, long revision) {
+    static Done done(StoreView view, Kind kind, long revision) {
         KeySpace keys = view.keys();
         KeyRange specs = KeyRange.prefix(Bytes.of(Key.specPrefix(kind)));
         Optional<Key> subject =
@@ -25,7 +25,7 @@ final class Earlier {
                         .filter(kv -> kv.createRevision() == revision)
                         .findFirst()
                         .or(() -> written(keys, specs, revision))
-                        .map(kv -> new Key(kind, Row.of(kv).id()));
+                        .map(kv -> new Key(kind, StoreRow.of(kv).id()));
         return new Done(subject, revision, Optional.empty(), true);
     }
 

@@ -5,34 +5,34 @@ import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Condition;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** Creates the context in which a command is planned and turns its plan into a transaction. */
-record Judging(InstantSource time, Ids ids, Decoded decoded) {
+record Judging(InstantSource time, IdGenerator ids, ResourceCache cache) {
 
     private static final String NAMES = "n/";
     private static final int LONGEST_DETAIL = 500;
 
-    Moment moment(View view, Actor actor) {
-        return new Moment(new Resources(view, decoded), time.instant(), ids, actor);
+    Moment moment(StoreView view, Actor actor) {
+        return new Moment(new Resources(view, cache), time.instant(), ids, actor);
     }
 
     /** Rejects names that are taken. The store detects all other conflicts. */
-    static void checkNames(View view, Draft draft) {
-        for (Condition condition : draft.conditions()) {
-            if (condition instanceof Condition.RowAt(String key, long at)
+    static void checkNames(StoreView view, TransactionBuilder builder) {
+        for (CommitCondition condition : builder.conditions()) {
+            if (condition instanceof CommitCondition.RowAt(String key, long at)
                     && at == 0
                     && key.startsWith(NAMES)
                     && view.get(key).isPresent()) {
@@ -50,20 +50,20 @@ record Judging(InstantSource time, Ids ids, Decoded decoded) {
     }
 
     /** Builds the transaction, adding the audit entry and the cluster time. */
-    Transaction transaction(Moment moment, Command command, Drafted drafted) {
-        Draft draft = drafted.draft();
+    StoreTransaction transaction(Moment moment, Command command, Drafted drafted) {
+        TransactionBuilder builder = drafted.builder();
         String actor = moment.actor().name();
-        draft.audit(
-                Ordered.id(moment.now(), ids),
+        builder.audit(
+                TimeOrderedIds.id(moment.now(), ids),
                 moment.now(),
                 new AuditSpec(
                         actor,
                         command.action(),
                         drafted.subject().toString(),
                         cut(drafted.detail())));
-        List<Change> changes = new ArrayList<>(draft.changes());
+        List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(moment.now()));
-        return Transaction.of(draft.conditions(), changes, actor, command.action());
+        return StoreTransaction.of(builder.conditions(), changes, actor, command.action());
     }
 
     private static String cut(String detail) {

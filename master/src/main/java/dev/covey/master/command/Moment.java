@@ -1,8 +1,8 @@
 package dev.covey.master.command;
 
 import dev.covey.model.ResourceMeta;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 
@@ -12,11 +12,11 @@ import java.time.Instant;
  * @param resources at one revision
  * @param now cluster time
  */
-public record Moment(Resources resources, Instant now, Ids ids, Actor actor) {
+public record Moment(Resources resources, Instant now, IdGenerator ids, Actor actor) {
 
     /** Returns a new transaction builder on this context's view. */
-    public Draft draft() {
-        return new Draft(resources.view());
+    public TransactionBuilder draft() {
+        return new TransactionBuilder(resources.view());
     }
 
     /** Returns the metadata for a new resource. */

@@ -82,11 +82,11 @@ public record JoinsJob(
                 "label",
                 new ChangeNode(node.id(), OptionalLong.empty(), NodeInput.of(own)));
         Resource<InstanceSpec, InstanceStatus> instance =
-                context.resources().need(Type.INSTANCE, id);
+                context.resources().require(Type.INSTANCE, id);
         String cluster = instance.spec().owner().orElseThrow().cluster();
         ElasticSpec.Vpn vpn =
                 context.resources()
-                        .need(Type.CLUSTER, cluster)
+                        .require(Type.CLUSTER, cluster)
                         .spec()
                         .elastic()
                         .flatMap(ElasticSpec::vpn)
@@ -114,9 +114,9 @@ public record JoinsJob(
         long since = clock.nanos();
         while (clock.since(since).compareTo(PATIENCE) < 0) {
             context.step();
-            Resources now = context.resources();
+            Resources resources = context.resources();
             Optional<Resource<NodeSpec, NodeStatus>> node =
-                    now.named(Type.NODE, now.need(Type.INSTANCE, id).name())
+                    resources.named(Type.NODE, resources.require(Type.INSTANCE, id).name())
                             .filter(n -> n.status().filter(JoinsJob::isReady).isPresent());
             if (node.isPresent()) {
                 return node.get();

@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.StoreWatch;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Map;
 final class CaughtUp {
     private static final long NOT_LOADED = -1;
 
-    private List<Watch> watches = List.of();
+    private List<StoreWatch> watches = List.of();
 
     /** The delivered revision of each watch; the last element tracks the initial load. */
     private long[] delivered = {NOT_LOADED};
@@ -24,7 +24,7 @@ final class CaughtUp {
     private record Waiting(long revision, Runnable what) {}
 
     /** Starts tracking an initial load at {@code revision} and the watches that follow it. */
-    void begin(List<Watch> following, long revision) {
+    void begin(List<StoreWatch> following, long revision) {
         watches = List.copyOf(following);
         delivered = new long[watches.size() + 1];
         Arrays.fill(delivered, revision);
@@ -68,7 +68,7 @@ final class CaughtUp {
             what.run();
         } else {
             waiting.put(key, new Waiting(revision, what));
-            watches.forEach(Watch::requestBookmark);
+            watches.forEach(StoreWatch::requestBookmark);
         }
     }
 

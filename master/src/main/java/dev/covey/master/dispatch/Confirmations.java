@@ -1,7 +1,7 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.StoreLeadership;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,13 +21,13 @@ final class Confirmations {
     private static final Duration APART = Duration.ofMillis(10);
 
     private final Epoch epoch;
-    private final Leadership leadership;
+    private final StoreLeadership leadership;
     private final Mailbox mailbox;
     private final Map<String, Runnable> waiting = new LinkedHashMap<>();
     private boolean asking;
     private long notBefore = Long.MIN_VALUE;
 
-    Confirmations(Epoch epoch, Leadership leadership, Mailbox mailbox) {
+    Confirmations(Epoch epoch, StoreLeadership leadership, Mailbox mailbox) {
         this.epoch = epoch;
         this.leadership = leadership;
         this.mailbox = mailbox;
@@ -60,7 +60,7 @@ final class Confirmations {
 
     private void ended(Map<String, Runnable> asked, boolean confirmed, long nanos) {
         asking = false;
-        if (confirmed && leadership.standing().epoch().equals(Optional.of(epoch))) {
+        if (confirmed && leadership.leadershipState().epoch().equals(Optional.of(epoch))) {
             asked.forEach(Confirmations::run);
         } else {
             notBefore = nanos + RETRY.toNanos();

@@ -18,8 +18,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.EpochMark;
@@ -147,7 +147,7 @@ final class Conversation {
 
     /** Explains why a node is unknown: it was removed, or dropped by a forced recovery. */
     private String gone(String node) {
-        View view = room.ports().store().view();
+        StoreView view = room.ports().store().view();
         List<Recovery> all = Recovery.all(view);
         return Recovery.without(view, node)
                 .or(() -> all.isEmpty() ? Optional.empty() : Optional.of(all.getLast()))
@@ -197,7 +197,7 @@ final class Conversation {
     private void forgetWithdrawnBalancers(String node) {
         for (var balancer : room.resources().list(Type.LOAD_BALANCER)) {
             if (balancer.spec().node().equals(node) && balancer.spec().drain().isPresent()) {
-                room.reports().write(new Change.Delete(ObservedBalancer.row(balancer.id())));
+                room.reports().write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
             }
         }
     }
@@ -267,7 +267,7 @@ final class Conversation {
                 && room.member(node)
                         .filter(n -> !n.spec().roles().equals(WORKER_ONLY))
                         .isPresent()) {
-            room.ports().time().heard(node, wall);
+            room.ports().time().recordPeerTime(node, wall);
         }
         boolean silent =
                 room.heartbeats()

@@ -5,13 +5,13 @@ import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Watch;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.server.Line;
 import dev.covey.wire.server.Reception;
 import dev.covey.wire.v1.Errand;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one
  * thread at a time; all else may be called from any thread.
  */
-public final class Dispatch implements Loop.Step, Reception {
+public final class Dispatch implements StepLoop.Step, Reception {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -49,12 +49,12 @@ public final class Dispatch implements Loop.Step, Reception {
     /**
      * The dispatcher's dependencies.
      *
-     * @param decoded shared cache of decoded resources
+     * @param cache shared cache of decoded resources
      * @param group whether a node may still be a Raft member
      */
     public record Ports(
             Store store,
-            Decoded decoded,
+            ResourceCache cache,
             Predicate<String> group,
             ClusterTime time,
             Telemetry telemetry,
@@ -77,7 +77,7 @@ public final class Dispatch implements Loop.Step, Reception {
     private final Offices offices;
     private final Trusts trusts;
     private final ProbeCoordinator probes;
-    private final List<Watch> watches = new ArrayList<>();
+    private final List<StoreWatch> watches = new ArrayList<>();
     private long now;
     private long judgeAt = Long.MIN_VALUE;
     private volatile boolean over;
@@ -89,7 +89,7 @@ public final class Dispatch implements Loop.Step, Reception {
      * @param wake called from any thread when there is work for a step
      * @param awake receives the id of each node whose heartbeats resume
      */
-    public Dispatch(Reign reign, Ports ports, Ids ids, Runnable wake, Consumer<String> awake) {
+    public Dispatch(Reign reign, Ports ports, IdGenerator ids, Runnable wake, Consumer<String> awake) {
         this.mailbox = new Mailbox(wake);
         Catalog catalog = new Catalog(ports.opener());
         Epoch epoch = reign.epoch();
@@ -269,14 +269,14 @@ public final class Dispatch implements Loop.Step, Reception {
         updates.load();
     }
 
-    private void watched(int place, Batch batch) {
+    private void watched(int place, WatchBatch batch) {
         switch (batch) {
-            case Batch.Changes changes -> {
+            case WatchBatch.Changes changes -> {
                 updates.changed(changes.rows().stream().map(RowChange::key).toList());
                 room.caughtUp().delivered(place, changes.revision());
             }
-            case Batch.Bookmark(long revision) -> room.caughtUp().delivered(place, revision);
-            case Batch.CutOff _, Batch.Compacted _ -> startOver();
+            case WatchBatch.Bookmark(long revision) -> room.caughtUp().delivered(place, revision);
+            case WatchBatch.CutOff _, WatchBatch.Compacted _ -> startOver();
         }
     }
 
@@ -333,7 +333,7 @@ public final class Dispatch implements Loop.Step, Reception {
     }
 
     private void endWatches() {
-        watches.forEach(Watch::close);
+        watches.forEach(StoreWatch::close);
         watches.clear();
     }
 }

@@ -4,9 +4,9 @@ import dev.covey.master.dispatch.NodeLedger.Sum;
 import dev.covey.master.rows.Counter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Condition;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
  * @param parts by node
  * @param deletions rows of users and nodes that are gone
  */
-record Flight(Map<NodeLedger, Part> parts, List<Change> deletions) {
+record Flight(Map<NodeLedger, Part> parts, List<RowMutation> deletions) {
     /**
      * One node's usage.
      *
@@ -44,18 +44,18 @@ record Flight(Map<NodeLedger, Part> parts, List<Change> deletions) {
     }
 
     /** Asserts that the marks are unchanged, and writes marks and counters at one revision. */
-    Transaction transaction(Epoch epoch, Map<Long, Counter> counters) {
-        List<Condition> conditions = new ArrayList<>();
-        List<Change> changes = new ArrayList<>();
+    StoreTransaction transaction(Epoch epoch, Map<Long, Counter> counters) {
+        List<CommitCondition> conditions = new ArrayList<>();
+        List<RowMutation> changes = new ArrayList<>();
         parts.forEach(
                 (node, part) -> {
                     conditions.add(
-                            new Condition.RowAt(UsageMark.row(node.node), node.rowRevision()));
+                            new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
                     changes.add(part.mark().put(node.node));
                 });
         counters.forEach((number, counter) -> changes.add(counter.put(number)));
         changes.addAll(deletions);
         String reason = "traffic of " + parts.size() + " nodes";
-        return Transaction.of(conditions, changes, "dispatch", reason).under(epoch);
+        return StoreTransaction.of(conditions, changes, "dispatch", reason).under(epoch);
     }
 }

@@ -4,14 +4,14 @@ import dev.covey.master.dispatch.NodeLedger.Taken;
 import dev.covey.master.rows.Counter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.task.Backoff;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.wire.v1.UsageBatch;
 import java.time.Duration;
 import java.util.Comparator;
@@ -36,19 +36,19 @@ import org.slf4j.LoggerFactory;
 final class Ledger {
     private static final Logger LOG = LoggerFactory.getLogger(Ledger.class);
     private static final Duration EVERY = Duration.ofSeconds(10);
-    private static final Backoff AGAIN =
-            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final ExponentialBackoff AGAIN =
+            new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final int MOST_NODES = 100;
 
     /**
      * Pending users per node at which batches wait. Twice this, plus the marks, must stay below
-     * {@link dev.covey.runtime.store.Transaction#MAX_CHANGES}.
+     * {@link dev.covey.runtime.store.StoreTransaction#MAX_CHANGES}.
      */
     private static final int MANY_USERS = 1_000;
 
     private final Epoch epoch;
     private final Store store;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Mailbox mailbox;
     private final Catalog catalog;
     private final Consumer<String> counted;
@@ -58,7 +58,7 @@ final class Ledger {
     /** Uncommitted weighted bytes, by user. */
     private final Map<Long, Long> outstanding = new HashMap<>();
 
-    private final Set<Change> deletions = new HashSet<>();
+    private final Set<RowMutation> deletions = new HashSet<>();
     private @Nullable Flight flight;
     private boolean asking;
     private boolean urgent;
@@ -77,7 +77,7 @@ final class Ledger {
     Ledger(
             Epoch epoch,
             Store store,
-            Ids ids,
+            IdGenerator ids,
             Mailbox mailbox,
             Catalog catalog,
             Consumer<String> counted) {
@@ -98,9 +98,9 @@ final class Ledger {
         return nodes.computeIfAbsent(
                 id,
                 node -> {
-                    Optional<Row> row = store.view().get(UsageMark.row(node));
+                    Optional<StoreRow> row = store.view().get(UsageMark.row(node));
                     UsageMark mark = row.map(UsageMark::read).orElse(UsageMark.NONE);
-                    return new NodeLedger(node, mark, row.map(Row::modRevision).orElse(0L));
+                    return new NodeLedger(node, mark, row.map(StoreRow::modRevision).orElse(0L));
                 });
     }
 
@@ -148,25 +148,25 @@ final class Ledger {
         nodes.values().forEach(node -> node.forget(number));
         counters.remove(number);
         outstanding.remove(number);
-        deletions.add(new Change.Delete(Counter.row(number)));
+        deletions.add(new RowMutation.Delete(Counter.row(number)));
     }
 
     /** Deletes the mark of a deleted node. */
     void forgetNode(String node) {
         nodes.remove(node);
-        deletions.add(new Change.Delete(UsageMark.row(node)));
+        deletions.add(new RowMutation.Delete(UsageMark.row(node)));
     }
 
     /** Deletes a counter if its user no longer exists. */
-    void forgetOrphan(Row counter) {
+    void forgetOrphan(StoreRow counter) {
         Counter.number(counter.key())
                 .filter(n -> catalog.account(n).isEmpty())
                 .ifPresent(this::forgetUser);
     }
 
     /** Deletes the marks of nodes that no longer exist. */
-    void forgetMarks(View view, Set<String> nodeIds) {
-        for (Row row : view.list(UsageMark.PREFIX)) {
+    void forgetMarks(StoreView view, Set<String> nodeIds) {
+        for (StoreRow row : view.list(UsageMark.PREFIX)) {
             if (!nodeIds.contains(row.id())) {
                 forgetNode(row.id());
             }
@@ -246,33 +246,33 @@ final class Ledger {
                                                     totals,
                                                     failure == null
                                                             ? answer
-                                                            : new Outcome.Unknown(
+                                                            : new CommitOutcome.Unknown(
                                                                     Optional.empty()));
                                         }));
     }
 
-    private void answered(Flight going, Map<Long, Counter> totals, Outcome outcome) {
+    private void answered(Flight going, Map<Long, Counter> totals, CommitOutcome outcome) {
         switch (outcome) {
-            case Outcome.Done done -> landed(going, totals, done.revision());
-            case Outcome.Refused(StoreRefusal.Conflict _) -> lookAgain(going, totals);
-            case Outcome.Refused(var refusal) ->
+            case CommitOutcome.Done done -> landed(going, totals, done.revision());
+            case CommitOutcome.Refused(StoreRefusal.Conflict _) -> lookAgain(going, totals);
+            case CommitOutcome.Refused(var refusal) ->
                     LOG.warn("traffic is not counted yet: {}", refusal);
-            case Outcome.NotLeader _, Outcome.Unknown _ ->
+            case CommitOutcome.NotLeader _, CommitOutcome.Unknown _ ->
                     LOG.info("traffic is not counted yet: {}", outcome);
         }
     }
 
     /** Handles a conflict: either an earlier attempt was committed, or a mark was deleted. */
     private void lookAgain(Flight going, Map<Long, Counter> totals) {
-        View view = store.view();
+        StoreView view = store.view();
         Map<NodeLedger, Flight.Part> left = new LinkedHashMap<>();
         long revision = 0;
         for (Map.Entry<NodeLedger, Flight.Part> entry : going.parts().entrySet()) {
             NodeLedger node = entry.getKey();
-            Optional<Row> row = view.get(UsageMark.row(node.node));
+            Optional<StoreRow> row = view.get(UsageMark.row(node.node));
             if (row.map(UsageMark::read).equals(Optional.of(entry.getValue().mark()))) {
                 revision = row.get().modRevision();
-            } else if (row.map(Row::modRevision).orElse(0L) == node.rowRevision()) {
+            } else if (row.map(StoreRow::modRevision).orElse(0L) == node.rowRevision()) {
                 left.put(node, entry.getValue());
             } else {
                 LOG.warn("the usage mark of node {} changed; resuming from it", node.node);

@@ -4,7 +4,7 @@ import dev.covey.master.rows.Counter;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import java.util.List;
 
 /**
@@ -33,8 +33,8 @@ final class Loading {
 
     private boolean readUsers() {
         Resources resources = room.resources();
-        List<Row> rows = resources.view().list(Key.specPrefix(Kind.USER), user, USERS_A_STEP);
-        for (Row row : rows) {
+        List<StoreRow> rows = resources.view().list(Key.specPrefix(Kind.USER), user, USERS_A_STEP);
+        for (StoreRow row : rows) {
             room.catalog().user(resources, row.id());
             user = row.key();
         }
@@ -43,8 +43,8 @@ final class Loading {
 
     /** Deletes orphaned counters in one batch; returns whether it was the last. */
     private boolean judgeCounters() {
-        List<Row> rows = room.ports().store().view().list(Counter.PREFIX, counter, COUNTERS_A_STEP);
-        for (Row row : rows) {
+        List<StoreRow> rows = room.ports().store().view().list(Counter.PREFIX, counter, COUNTERS_A_STEP);
+        for (StoreRow row : rows) {
             room.ledger().forgetOrphan(row);
             counter = row.key();
         }

@@ -9,7 +9,7 @@ import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MemberStatus;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class Observations {
     }
 
     /** Converts a node's report on a resource to a row write. */
-    static Change put(String node, Key thing, ItemStatus said) {
+    static RowMutation put(String node, Key thing, ItemStatus said) {
         String why = ObservedNode.cut(said.getWhy());
         return switch (thing.kind()) {
             case INBOUND ->

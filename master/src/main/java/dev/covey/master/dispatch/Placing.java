@@ -202,8 +202,8 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
     /** Neither the image nor the flavor is changed or deleted while there are instances of it. */
     private Item item(Resource<ContainerSpec, InstanceStatus> instance, Resources resources) {
         ContainerSpec spec = instance.spec();
-        ImageSpec image = resources.need(Type.IMAGE, spec.image()).spec();
-        var flavor = resources.need(Type.FLAVOR, spec.flavor()).spec();
+        ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
+        var flavor = resources.require(Type.FLAVOR, spec.flavor()).spec();
         InstanceItem.Builder item =
                 InstanceItem.newBuilder()
                         .setId(instance.id())
@@ -256,12 +256,12 @@ record Placing(Opener opener, List<NodeAddress> nodeAddresses) {
                     SeatItem.newBuilder()
                             .setNetwork(setting.network())
                             .setRange(
-                                    resources.need(Type.NETWORK, setting.network()).spec().range())
+                                    resources.require(Type.NETWORK, setting.network()).spec().range())
                             .setAddress(setting.address()));
         }
         if (!setting.keypair().isEmpty()) {
             item.setAuthorizedKey(
-                    resources.need(Type.KEYPAIR, setting.keypair()).spec().publicKey());
+                    resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey());
         }
         setting.userData().ifPresent(data -> item.setUserData(opener.open(sealedFor, data)));
     }

@@ -12,9 +12,9 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.ProbeTarget;
@@ -63,12 +63,12 @@ final class ProbeCoordinator {
         Resources resources = room.resources();
         Map<String, ProbeVerdict> changed = hysteresis.advance(round);
         changed.forEach((id, verdict) -> room.reports().write(verdict.change(id)));
-        for (Row row : resources.view().list(ProbeVerdict.PREFIX)) {
+        for (StoreRow row : resources.view().list(ProbeVerdict.PREFIX)) {
             if (resources
                     .get(Type.INBOUND, row.id())
                     .filter(ProbeCoordinator::isEnabled)
                     .isEmpty()) {
-                room.reports().write(new Change.Delete(row.key()));
+                room.reports().write(new RowMutation.Delete(row.key()));
             }
         }
         Map<String, String> workers = workers();
@@ -97,7 +97,7 @@ final class ProbeCoordinator {
 
     private List<ProbedInbound> inbounds(Resources resources, Map<String, ProbeVerdict> changed) {
         List<ProbedInbound> inbounds = new ArrayList<>();
-        View view = resources.view();
+        StoreView view = resources.view();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
             String id = inbound.id();
             if (isEnabled(inbound)

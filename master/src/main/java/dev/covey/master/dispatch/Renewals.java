@@ -3,7 +3,7 @@ package dev.covey.master.dispatch;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Resource;
-import dev.covey.runtime.control.Effector;
+import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Held;
 import dev.covey.wire.v1.Renewal;
@@ -74,7 +74,7 @@ final class Renewals {
         if (renewed != null) {
             session.send(FromMaster.newBuilder().setRenewed(renewed));
         } else if (failure != null) {
-            String why = Effector.problem(failure).message();
+            String why = EffectExecutor.problem(failure).message();
             LOG.warn("cannot renew the certificate of node {}: {}", session.node(), why);
             room.event(
                     Conversation.about(

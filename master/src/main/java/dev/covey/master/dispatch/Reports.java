@@ -1,14 +1,14 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.task.Backoff;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.task.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -25,21 +25,21 @@ import org.slf4j.LoggerFactory;
  */
 final class Reports {
     private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
-    private static final Backoff AGAIN =
-            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final ExponentialBackoff AGAIN =
+            new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final int MOST_CHANGES = 100;
 
     private final Epoch epoch;
     private final Store store;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Mailbox mailbox;
-    private final Map<String, Change> rows = new LinkedHashMap<>();
+    private final Map<String, RowMutation> rows = new LinkedHashMap<>();
     private final Map<String, Runnable> after = new LinkedHashMap<>();
     private boolean asking;
     private int failures;
     private long notBefore = Long.MIN_VALUE;
 
-    Reports(Epoch epoch, Store store, Ids ids, Mailbox mailbox) {
+    Reports(Epoch epoch, Store store, IdGenerator ids, Mailbox mailbox) {
         this.epoch = epoch;
         this.store = store;
         this.ids = ids;
@@ -47,8 +47,8 @@ final class Reports {
     }
 
     /** Queues a row change, replacing any pending change of that row. */
-    void write(Change change) {
-        rows.put(change.key(), change);
+    void write(RowMutation mutation) {
+        rows.put(mutation.key(), mutation);
     }
 
     /**
@@ -64,9 +64,9 @@ final class Reports {
         if (asking || nanos < notBefore || (rows.isEmpty() && after.isEmpty())) {
             return;
         }
-        View view = store.view();
-        rows.values().removeIf(change -> isSo(view, change));
-        List<Change> changes = rows.values().stream().limit(MOST_CHANGES).toList();
+        StoreView view = store.view();
+        rows.values().removeIf(mutation -> isSo(view, mutation));
+        List<RowMutation> changes = rows.values().stream().limit(MOST_CHANGES).toList();
         boolean last = changes.size() == rows.size();
         Map<String, Runnable> told = last ? new LinkedHashMap<>(after) : Map.of();
         changes.forEach(c -> rows.remove(c.key()));
@@ -80,31 +80,31 @@ final class Reports {
         }
     }
 
-    private static boolean isSo(View view, Change change) {
-        Optional<Row> row = view.get(change.key());
-        return switch (change) {
-            case Change.Put put ->
+    private static boolean isSo(StoreView view, RowMutation mutation) {
+        Optional<StoreRow> row = view.get(mutation.key());
+        return switch (mutation) {
+            case RowMutation.Put put ->
                     row.filter(r -> Arrays.equals(r.value(), put.value())).isPresent();
-            case Change.Delete _ -> row.isEmpty();
+            case RowMutation.Delete _ -> row.isEmpty();
         };
     }
 
-    private void commit(List<Change> changes, Map<String, Runnable> told, long nanos) {
+    private void commit(List<RowMutation> changes, Map<String, Runnable> told, long nanos) {
         asking = true;
         String reason = changes.size() + " reports";
-        store.commit(Transaction.of(List.of(), changes, "dispatch", reason).under(epoch))
+        store.commit(StoreTransaction.of(List.of(), changes, "dispatch", reason).under(epoch))
                 .whenComplete(
                         (outcome, failure) ->
                                 mailbox.post(() -> ended(changes, told, outcome, nanos)));
     }
 
     private void ended(
-            List<Change> changes,
+            List<RowMutation> changes,
             Map<String, Runnable> told,
-            @Nullable Outcome outcome,
+            @Nullable CommitOutcome outcome,
             long nanos) {
         asking = false;
-        if (outcome instanceof Outcome.Done) {
+        if (outcome instanceof CommitOutcome.Done) {
             failures = 0;
             told.values().forEach(Runnable::run);
             return;

@@ -9,10 +9,10 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.RowCodec;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.store.RowMutation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 record Room(
         Dispatch.Reign reign,
         Dispatch.Ports ports,
-        Ids ids,
+        IdGenerator ids,
         LongSupplier now,
         Consumer<String> awake,
         Sessions sessions,
@@ -42,7 +42,7 @@ record Room(
 
     /** Returns the current resources in the store. */
     Resources resources() {
-        return new Resources(ports.store().view(), ports.decoded());
+        return new Resources(ports.store().view(), ports.cache());
     }
 
     /** A node that has not been removed. */
@@ -64,12 +64,12 @@ record Room(
         if (singletons.isEmpty()) {
             return singletons;
         }
-        Resources now = resources();
+        Resources resources = resources();
         return singletons.stream()
                 .limit(MOST_SINGLETONS)
                 .filter(
                         id ->
-                                now.get(Type.INSTANCE, id)
+                                resources.get(Type.INSTANCE, id)
                                         .flatMap(Resource::status)
                                         .filter(s -> s.node().equals(node))
                                         .filter(s -> !s.state().isWithdrawn())
@@ -80,9 +80,9 @@ record Room(
     /** Queues an event for writing. */
     void event(EventSpec event) {
         Instant time = ports.time().now();
-        String id = Ordered.id(time, ids);
+        String id = TimeOrderedIds.id(time, ids);
         String row = new Key(Kind.EVENT, id).specRow();
         byte[] content = RowCodec.spec(ResourceMeta.first(id, id, time), event, Optional.empty());
-        reports.write(new Change.Put(row, content));
+        reports.write(new RowMutation.Put(row, content));
     }
 }

@@ -5,8 +5,8 @@ import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Trust;
 import java.util.Set;
@@ -24,9 +24,9 @@ final class Trusts {
 
     /** Sends changed trust bundles after confirming leadership. */
     void look() {
-        View view = room.ports().store().view();
+        StoreView view = room.ports().store().view();
         Set<String> changing =
-                view.list(KeyChange.PREFIX).stream().map(Row::id).collect(Collectors.toSet());
+                view.list(KeyChange.PREFIX).stream().map(StoreRow::id).collect(Collectors.toSet());
         changing.stream()
                 .filter(node -> hasReplaced(view, node))
                 .forEach(room.ports().issuer()::replaced);
@@ -38,7 +38,7 @@ final class Trusts {
         }
     }
 
-    private static boolean hasReplaced(View view, String node) {
+    private static boolean hasReplaced(StoreView view, String node) {
         return ObservedCertificates.of(view, node)
                 .own()
                 .filter(own -> KeyChange.isNext(view, node, own.keyPin()))
@@ -47,7 +47,7 @@ final class Trusts {
 
     /** Sends a node its trust bundle if changed. Leadership must have just been confirmed. */
     void tell(Session session) {
-        View view = room.ports().store().view();
+        StoreView view = room.ports().store().view();
         Trust now = of(session.node(), KeyChange.of(view, session.node()).isPresent(), view);
         if (!now.equals(session.trust)) {
             session.trust = now;
@@ -55,7 +55,7 @@ final class Trusts {
         }
     }
 
-    private Trust of(String node, boolean changing, View view) {
+    private Trust of(String node, boolean changing, StoreView view) {
         Trust all = common(view);
         return changing
                 ? room.member(node)
@@ -64,8 +64,8 @@ final class Trusts {
                 : all;
     }
 
-    private Trust common(View view) {
-        long written = view.get(ClusterTrust.ROW).map(Row::modRevision).orElse(0L);
+    private Trust common(StoreView view) {
+        long written = view.get(ClusterTrust.ROW).map(StoreRow::modRevision).orElse(0L);
         if (written != read) {
             read = written;
             Trust.Builder trust = Trust.newBuilder();

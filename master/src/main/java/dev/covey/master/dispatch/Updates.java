@@ -12,9 +12,9 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
@@ -50,7 +50,7 @@ final class Updates {
     /** Returns the signed master list sent to nodes. */
     Masters masters() {
         long written =
-                room.resources().view().get(ClusterTrust.ROW).map(Row::modRevision).orElse(0L);
+                room.resources().view().get(ClusterTrust.ROW).map(StoreRow::modRevision).orElse(0L);
         if (written != signedUnder) {
             signedUnder = written; // re-sign for nodes that trust only the new CA
             masters = MasterList.signed(masters, room.ports().signer());
@@ -75,32 +75,32 @@ final class Updates {
     }
 
     /** Deletes reports about resources that no longer exist. */
-    private void forgetReports(View view, Set<String> nodes) {
+    private void forgetReports(StoreView view, Set<String> nodes) {
         forgetReports(view.list(ObservedInbound.PREFIX), Kind.INBOUND);
         forgetReports(view.list(ObservedInstance.PREFIX), Kind.INSTANCE);
         forgetReports(view.list(ObservedBalancer.PREFIX), Kind.LOAD_BALANCER);
-        for (Row row : view.list(ObservedNode.PREFIX)) {
+        for (StoreRow row : view.list(ObservedNode.PREFIX)) {
             if (!nodes.contains(row.id())) {
-                room.reports().write(new Change.Delete(row.key()));
+                room.reports().write(new RowMutation.Delete(row.key()));
             }
         }
         forgetCertificates(view, nodes);
     }
 
-    private void forgetReports(List<Row> reports, Kind kind) {
-        for (Row row : reports) {
+    private void forgetReports(List<StoreRow> reports, Kind kind) {
+        for (StoreRow row : reports) {
             if (room.catalog().placeOf(new Key(kind, row.id())).isEmpty()) {
-                room.reports().write(new Change.Delete(row.key()));
+                room.reports().write(new RowMutation.Delete(row.key()));
             }
         }
     }
 
     /** Deletes the certificate reports of removed nodes once they have expired. */
-    private void forgetCertificates(View view, Set<String> nodes) {
+    private void forgetCertificates(StoreView view, Set<String> nodes) {
         Instant now = room.ports().time().now();
-        for (Row row : view.list(ObservedCertificates.PREFIX)) {
+        for (StoreRow row : view.list(ObservedCertificates.PREFIX)) {
             if (!nodes.contains(row.id()) && ObservedCertificates.read(row).isOver(now)) {
-                room.reports().write(new Change.Delete(row.key()));
+                room.reports().write(new RowMutation.Delete(row.key()));
             }
         }
     }
@@ -196,7 +196,7 @@ final class Updates {
         is.filter(node -> !was.equals(Optional.of(node)))
                 .ifPresent(node -> thingChanged(node, name, catalog.node(node).with(name, null)));
         if (was.isPresent() && is.isEmpty()) {
-            Observations.row(key).ifPresent(row -> room.reports().write(new Change.Delete(row)));
+            Observations.row(key).ifPresent(row -> room.reports().write(new RowMutation.Delete(row)));
         }
     }
 
@@ -247,10 +247,10 @@ final class Updates {
         room.ports().telemetry().gone(id);
         if (room.resources().get(Type.NODE, id).isEmpty()) {
             room.ledger().forgetNode(id);
-            room.reports().write(new Change.Delete(ObservedNode.row(id)));
-            room.reports().write(new Change.Delete(ObservedAddresses.row(id)));
-            room.reports().write(new Change.Delete(KeyChange.row(id)));
-            View view = room.resources().view();
+            room.reports().write(new RowMutation.Delete(ObservedNode.row(id)));
+            room.reports().write(new RowMutation.Delete(ObservedAddresses.row(id)));
+            room.reports().write(new RowMutation.Delete(KeyChange.row(id)));
+            StoreView view = room.resources().view();
             forgetCertificates(view, Set.copyOf(view.ids(Kind.NODE)));
         }
     }

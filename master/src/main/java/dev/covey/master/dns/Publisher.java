@@ -5,8 +5,8 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.DnsName;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.runtime.control.Effector;
-import dev.covey.runtime.control.Scope;
+import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.util.Optional;
@@ -26,12 +26,12 @@ public final class Publisher {
      * Returns the executor for {@link PublishEffect}s. Each update is conditional on the fencing
      * record read before leadership was confirmed, so a deposed master's late update is rejected.
      */
-    public Effector effector(Executor threads, Store store) {
-        return Effector.blocking(
+    public EffectExecutor effector(Executor threads, Store store) {
+        return EffectExecutor.blocking(
                 threads, (effect, scope) -> publish((PublishEffect) effect, scope, store));
     }
 
-    private String publish(PublishEffect effect, Scope scope, Store store)
+    private String publish(PublishEffect effect, EffectScope scope, Store store)
             throws InterruptedException {
         Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
                 new Resources(store.view()).ownCluster();

@@ -3,7 +3,7 @@ package dev.covey.master.dns;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
 import dev.covey.runtime.net.SocketAcceptor;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class ZoneDoor implements AutoCloseable {
         Optional<byte[]> answer(byte[] packet, int most);
     }
 
-    ZoneDoor(InetSocketAddress at, Answering answering, Tasks tasks, Clock clock)
+    ZoneDoor(InetSocketAddress at, Answering answering, TaskRunner tasks, Clock clock)
             throws IOException {
         this.answering = answering;
         this.restraint = new Restraint(clock);

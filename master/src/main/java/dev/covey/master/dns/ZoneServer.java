@@ -7,7 +7,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ public final class ZoneServer implements AutoCloseable {
 
     private final Store store;
     private final String self;
-    private final Tasks threads;
+    private final TaskRunner threads;
     private final Clock clock;
     private final List<ZoneDoor> doors = new ArrayList<>();
     private Optional<Place> served = Optional.empty();
@@ -40,7 +40,7 @@ public final class ZoneServer implements AutoCloseable {
     private record Place(DnsZone zone, Set<String> addresses) {}
 
     /** Creates the DNS server of the node {@code self}. */
-    public ZoneServer(Store store, String self, Tasks threads, Clock clock) {
+    public ZoneServer(Store store, String self, TaskRunner threads, Clock clock) {
         this.store = store;
         this.self = self;
         this.threads = threads;
@@ -95,7 +95,7 @@ public final class ZoneServer implements AutoCloseable {
 
     private Optional<byte[]> answer(byte[] packet, int most) {
         Resources resources = new Resources(store.view());
-        Optional<String> active = store.leadership().standing().leader();
+        Optional<String> active = store.leadership().leadershipState().leader();
         return zone(resources)
                 .flatMap(
                         zone ->
@@ -111,7 +111,7 @@ public final class ZoneServer implements AutoCloseable {
         if (served.filter(place -> place.zone().port() == port).isPresent()) {
             return;
         }
-        List<NodeLink> links = new Resources(store.view()).need(Type.NODE, self).spec().links();
+        List<NodeLink> links = new Resources(store.view()).require(Type.NODE, self).spec().links();
         for (NodeLink link : links) {
             try {
                 InetAddress address = InetAddress.getByName(link.address());

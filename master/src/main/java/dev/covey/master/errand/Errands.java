@@ -2,8 +2,8 @@ package dev.covey.master.errand;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.errand.Exchange;
 import dev.covey.wire.server.Answers;
 import dev.covey.wire.v1.Errand;
@@ -37,8 +37,8 @@ public final class Errands implements Answers {
     private static final int MOST = 500;
 
     private final BiConsumer<String, Errand> session;
-    private final Tasks tasks;
-    private final Ids ids;
+    private final TaskRunner tasks;
+    private final IdGenerator ids;
     private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
 
     private record Waiting(String node, CompletableFuture<Begun> begun) {}
@@ -60,7 +60,7 @@ public final class Errands implements Answers {
      *
      * @param session sends a request over a node's session, if it has one
      */
-    public Errands(BiConsumer<String, Errand> session, Tasks tasks, Ids ids) {
+    public Errands(BiConsumer<String, Errand> session, TaskRunner tasks, IdGenerator ids) {
         this.session = session;
         this.tasks = tasks;
         this.ids = ids;

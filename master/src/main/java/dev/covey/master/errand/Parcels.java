@@ -10,7 +10,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.runtime.blob.Blobs;
+import dev.covey.runtime.blob.BlobStore;
 import dev.covey.wire.errand.Bytes;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.Errand;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Receives images that workers upload to the masters. */
-public record Parcels(Errands errands, Steps steps, Blobs images) {
+public record Parcels(Errands errands, Steps steps, BlobStore images) {
 
     /** The stage name shown to users. */
     static final String STAGE = "Upload it to the masters";

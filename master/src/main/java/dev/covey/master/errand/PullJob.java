@@ -61,8 +61,8 @@ public record PullJob(Parcels parcels, Vault passwords) implements Job {
         return "image " + name;
     }
 
-    private static String worker(Resources now, String wished) {
-        Scheduler scheduler = new Workers(now, _ -> false).scheduler();
+    private static String worker(Resources resources, String wished) {
+        Scheduler scheduler = new Workers(resources, _ -> false).scheduler();
         Need need =
                 new Need(0, 0, 0, Set.of(), false, false, new Placement(wished, "", "", ""), Set.of());
         return scheduler

@@ -45,7 +45,7 @@ public final class LookJob implements Job {
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
         String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
-        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().need(Type.CLUSTER, id);
+        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
         Sight sight = client.look(Contact.of(cluster, seals));
         context.log(
                 "'%s' is %s: %d masters, %d workers, %d users"

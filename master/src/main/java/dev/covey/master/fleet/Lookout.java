@@ -8,7 +8,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -47,11 +47,11 @@ public final class Lookout {
     }
 
     /** Starts polling. */
-    public Tasks.Cancel start(Tasks tasks) {
+    public TaskRunner.Cancel start(TaskRunner tasks) {
         return tasks.every(BETWEEN, () -> round(tasks));
     }
 
-    private void round(Tasks tasks) {
+    private void round(TaskRunner tasks) {
         List<Resource<ClusterSpec, ClusterStatus>> linked =
                 resources.get().list(Type.CLUSTER).stream()
                         .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())

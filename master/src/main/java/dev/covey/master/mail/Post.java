@@ -7,7 +7,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.runtime.control.Effector;
+import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.time.Duration;
@@ -39,8 +39,8 @@ public final class Post {
     /**
      * Returns the executor for {@link MailEffect}s. An email may be sent again after a failover.
      */
-    public Effector effector(Store store) {
-        return Effector.blocking(
+    public EffectExecutor effector(Store store) {
+        return EffectExecutor.blocking(
                 threads,
                 (effect, scope) -> {
                     Resource<OwnClusterSpec, ClusterStatus> cluster =

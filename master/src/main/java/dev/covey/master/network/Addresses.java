@@ -27,7 +27,7 @@ public final class Addresses {
      * @param network the network's id
      */
     public static Addresses of(Resources resources, String network) {
-        var found = resources.need(Type.NETWORK, network);
+        var found = resources.require(Type.NETWORK, network);
         Addresses addresses = new Addresses(found.name(), found.spec().subnet());
         resources.list(Type.INSTANCE).stream()
                 .map(Resource::spec)

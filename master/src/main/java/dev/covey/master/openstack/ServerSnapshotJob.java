@@ -55,12 +55,12 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
         Map<String, String> asked = context.spec().parameters();
         String image = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
         context.stage(SAVE);
-        Resources now = context.resources();
+        Resources resources = context.resources();
         Resource<InstanceSpec, InstanceStatus> instance =
-                now.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
+                resources.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
         String cluster = instance.spec().owner().orElseThrow().cluster();
-        HeldStack stack = HeldStack.of(now.view(), cluster).orElseThrow(ServerSnapshotJob::early);
-        Snapshots snapshots = clouds.snapshots(now.need(Type.CLOUD, stack.cloud()));
+        HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
+        Snapshots snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
         if (snapshots.status(image, context.operation()).isEmpty()) {
             if (snapshots.isTaken(image, context.operation())) {
                 throw Trouble.refused("The cloud has an image '%s' already.".formatted(image));

@@ -21,8 +21,8 @@ import dev.covey.model.ScalingPolicy;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.Effector;
-import dev.covey.runtime.control.Scope;
+import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.util.Comparator;
@@ -46,23 +46,23 @@ public final class StackKeeper {
     }
 
     /** Returns the executor for {@link StackEffect}s. */
-    public Effector effector(Executor threads, Store store, Traffic traffic, ServerCpuMonitor cpu) {
-        return Effector.blocking(
+    public EffectExecutor effector(Executor threads, Store store, Traffic traffic, ServerCpuMonitor cpu) {
+        return EffectExecutor.blocking(
                 threads, (effect, scope) -> step((StackEffect) effect, scope, store, traffic, cpu));
     }
 
     private String step(
-            StackEffect effect, Scope scope, Store store, Traffic traffic, ServerCpuMonitor cpu) {
-        Resources now = new Resources(store.view());
-        Optional<HeldStack> held = HeldStack.of(now.view(), effect.cluster());
+            StackEffect effect, EffectScope scope, Store store, Traffic traffic, ServerCpuMonitor cpu) {
+        Resources resources = new Resources(store.view());
+        Optional<HeldStack> held = HeldStack.of(resources.view(), effect.cluster());
         if (held.isEmpty()) {
             return StackEffect.GONE;
         }
-        Resource<CloudSpec, NoStatus> cloud = now.need(Type.CLOUD, held.get().cloud());
+        Resource<CloudSpec, NoStatus> cloud = resources.require(Type.CLOUD, held.get().cloud());
         Login login = login(cloud);
         String name = held.get().name();
         Optional<ElasticSpec> wanted =
-                now.get(Type.CLUSTER, effect.cluster())
+                resources.get(Type.CLUSTER, effect.cluster())
                         .map(Resource::spec)
                         .flatMap(ClusterSpec::elastic);
         if (wanted.isEmpty()) {
@@ -77,7 +77,7 @@ public final class StackKeeper {
                         name,
                         effect.cluster(),
                         entrance(wanted.get(), cloud.spec()),
-                        servers(now, effect.cluster()),
+                        servers(resources, effect.cluster()),
                         bastion(wanted.get()));
         ObservedStack stack = stacks.settle(login, order, () -> confirm(scope));
         if (wanted.get().scale().measure() == ScalingPolicy.Metric.CONNECTIONS) {
@@ -132,7 +132,7 @@ public final class StackKeeper {
         return Login.of(cloud.spec(), opener.open(cloud.key().specRow(), cloud.spec().secret()));
     }
 
-    private static void confirm(Scope scope) {
+    private static void confirm(EffectScope scope) {
         try {
             scope.confirmNow();
         } catch (InterruptedException e) {
@@ -165,12 +165,12 @@ public final class StackKeeper {
                                         member.setting().keypair()));
     }
 
-    private List<Server> servers(Resources now, String cluster) {
+    private List<Server> servers(Resources resources, String cluster) {
         Set<String> leaving =
-                ElasticState.of(now.view(), cluster)
+                ElasticState.of(resources.view(), cluster)
                         .map(state -> state.leaving().keySet())
                         .orElse(Set.of());
-        return now.list(Type.INSTANCE).stream()
+        return resources.list(Type.INSTANCE).stream()
                 .filter(i -> i.spec().owner().filter(o -> o.cluster().equals(cluster)).isPresent())
                 .filter(i -> i.spec().running())
                 .sorted(Comparator.comparing(Resource::id))

@@ -8,11 +8,11 @@ import dev.covey.master.rows.Recovery;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
 import java.util.stream.Collectors;
@@ -25,18 +25,18 @@ import java.util.stream.Collectors;
  * @param event the same as the reason of an event
  * @param source what the epoch began with, for people
  */
-public record NewEpoch(Recovery recovery, String cause, String event, String source, Ids ids) {
+public record NewEpoch(Recovery recovery, String cause, String event, String source, IdGenerator ids) {
 
     private static final int LONGEST = 400;
 
     /** Returns the first state of the new epoch. */
     public KeySpace after(KeySpace old) {
-        KeySpace next = Incarnation.next(old);
+        KeySpace next = StoreIncarnation.next(old);
         Resources resources = new Resources(new KeySpaceView(next));
-        Draft draft = told(resources);
+        TransactionBuilder builder = told(resources);
         for (Recovery.Lost lost : recovery.lost()) {
-            DeleteNode.inbounds(resources, lost.id()).forEach(draft::delete);
-            resources.get(Type.NODE, lost.id()).ifPresent(draft::delete);
+            DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
+            resources.get(Type.NODE, lost.id()).ifPresent(builder::delete);
         }
         // The survivor has the only vote, even if it was an observer.
         resources
@@ -44,28 +44,28 @@ public record NewEpoch(Recovery recovery, String cause, String event, String sou
                 .filter(node -> node.spec().observer())
                 .ifPresent(
                         node ->
-                                draft.update(
+                                builder.update(
                                         node,
                                         node.spec().withRoles(AddMaster.voting(node.spec()))));
-        resources.list(Type.JOIN_STRING).forEach(draft::delete);
-        resources.list(Type.SESSION).forEach(draft::delete);
-        return next.apply(PreparedTransaction.writes(draft.changes()));
+        resources.list(Type.JOIN_STRING).forEach(builder::delete);
+        resources.list(Type.SESSION).forEach(builder::delete);
+        return next.apply(PreparedTransaction.writes(builder.changes()));
     }
 
-    private Draft told(Resources now) {
+    private TransactionBuilder told(Resources current) {
         String names =
                 recovery.lost().stream().map(Recovery.Lost::name).collect(Collectors.joining(", "));
         String all = names.length() <= LONGEST ? names : recovery.lost().size() + " masters";
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
-        Draft draft = new Draft(now.view());
-        draft.put(recovery.put());
-        CreateUser.leap(now.view(), draft);
-        draft.audit(
-                Ordered.id(recovery.at(), ids),
+        TransactionBuilder builder = new TransactionBuilder(current.view());
+        builder.put(recovery.put());
+        CreateUser.leap(current.view(), builder);
+        builder.audit(
+                TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),
                 new AuditSpec(recovery.by(), cause, "", "with " + source));
-        draft.event(
-                Ordered.id(recovery.at(), ids),
+        builder.event(
+                TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),
                 new EventSpec(
                         EventSpec.Severity.ALARM,
@@ -73,6 +73,6 @@ public record NewEpoch(Recovery recovery, String cause, String event, String sou
                         "",
                         "Epoch %d was begun with %s%s."
                                 .formatted(recovery.incarnation(), source, without)));
-        return draft;
+        return builder;
     }
 }

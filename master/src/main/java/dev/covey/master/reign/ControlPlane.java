@@ -4,10 +4,10 @@ import dev.covey.master.dispatch.MasterList;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.Decision;
+import dev.covey.runtime.control.CommittedPlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
 import dev.covey.wire.server.Line;
 import dev.covey.wire.server.Reception;
@@ -35,7 +35,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
     private final Drive drive;
     private final Journal journal = new Journal();
     private @Nullable Reign reign;
-    private Leadership.@Nullable Registration registration;
+    private StoreLeadership.@Nullable Registration registration;
 
     /** Creates a master's control plane. */
     public ControlPlane(Seat seat, Drive drive) {
@@ -45,7 +45,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
 
     /** Starts following leadership changes. */
     public ControlPlane start() {
-        Leadership.Registration following = store().leadership().onChange(this::follow);
+        StoreLeadership.Registration following = store().leadership().onChange(this::follow);
         synchronized (this) {
             registration = following;
         }
@@ -56,13 +56,13 @@ public final class ControlPlane implements Reception, AutoCloseable {
         return seat.store().store();
     }
 
-    private synchronized void follow(Standing standing) {
+    private synchronized void follow(LeadershipState state) {
         Optional<Epoch> before = Optional.ofNullable(reign).map(Reign::epoch);
-        if (before.equals(standing.epoch())) {
+        if (before.equals(state.epoch())) {
             return;
         }
         endReign();
-        standing.epoch().ifPresent(this::begin);
+        state.epoch().ifPresent(this::begin);
     }
 
     private void begin(Epoch epoch) {
@@ -97,7 +97,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
     }
 
     /** The last decisions of controllers on this master, oldest first. */
-    public List<Decision> decisions() {
+    public List<CommittedPlan> decisions() {
         return journal.all();
     }
 
@@ -122,7 +122,7 @@ public final class ControlPlane implements Reception, AutoCloseable {
     }
 
     private Listener sendAway(Line line) {
-        Optional<String> active = store().leadership().standing().leader();
+        Optional<String> active = store().leadership().leadershipState().leader();
         Refused.Builder refused =
                 Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
         // If the leader is unknown, let the agent keep its own list.

@@ -1,13 +1,13 @@
 package dev.covey.master.reign;
 
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 
 /** Runs step machines, on real threads or in the simulator's virtual time. */
 @FunctionalInterface
 public interface Drive {
     /** Starts running a step machine. */
-    Driven start(String name, Loop.Step machine);
+    Driven start(String name, StepLoop.Step machine);
 
     /** A handle to a running step machine. Thread-safe. */
     interface Driven {
@@ -21,7 +21,7 @@ public interface Drive {
     /** Returns a scheduler that runs each machine on its own thread. */
     static Drive threads(Clock clock) {
         return (name, machine) -> {
-            Loop loop = new Loop(name, machine, clock).start();
+            StepLoop loop = new StepLoop(name, machine, clock).start();
             return new Driven() {
                 @Override
                 public void wake() {

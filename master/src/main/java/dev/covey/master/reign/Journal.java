@@ -1,6 +1,6 @@
 package dev.covey.master.reign;
 
-import dev.covey.runtime.control.Decision;
+import dev.covey.runtime.control.CommittedPlan;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -11,16 +11,16 @@ import java.util.List;
 final class Journal {
     private static final int MOST = 1_000;
 
-    private final Deque<Decision> decisions = new ArrayDeque<>();
+    private final Deque<CommittedPlan> decisions = new ArrayDeque<>();
 
-    synchronized void add(Decision decision) {
+    synchronized void add(CommittedPlan plan) {
         if (decisions.size() == MOST) {
             decisions.removeFirst();
         }
-        decisions.addLast(decision);
+        decisions.addLast(plan);
     }
 
-    synchronized List<Decision> all() {
+    synchronized List<CommittedPlan> all() {
         return List.copyOf(decisions);
     }
 }

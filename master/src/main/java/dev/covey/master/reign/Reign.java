@@ -42,14 +42,14 @@ import dev.covey.master.openstack.Traffic;
 import dev.covey.master.webhook.Messenger;
 import dev.covey.master.webhook.WebhookEffect;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.clustertime.Jump;
+import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Decision;
-import dev.covey.runtime.control.Effector;
-import dev.covey.runtime.control.Engine;
-import dev.covey.runtime.control.Registry;
+import dev.covey.runtime.control.CommittedPlan;
+import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.control.ControllerEngine;
+import dev.covey.runtime.control.ControllerRegistry;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,13 +67,13 @@ final class Reign {
 
     private final Epoch epoch;
     private final Seat seat;
-    private final Engine engine;
+    private final ControllerEngine engine;
     private final Dispatch dispatch;
     private final Traffic traffic;
     private final ServerCpuMonitor serverCpu;
     private final List<Running> running = new ArrayList<>();
 
-    Reign(Epoch epoch, Seat seat, Consumer<Decision> journal) {
+    Reign(Epoch epoch, Seat seat, Consumer<CommittedPlan> journal) {
         this.epoch = epoch;
         this.seat = seat;
         this.traffic = new Traffic(seat.time().cluster()::now);
@@ -85,7 +85,7 @@ final class Reign {
                         new Dispatch.Reign(epoch, seat.self()),
                         new Dispatch.Ports(
                                 seat.store().store(),
-                                seat.store().decoded(),
+                                seat.store().cache(),
                                 this::mayBeInGroup,
                                 seat.time().cluster(),
                                 seat.telemetry(),
@@ -95,14 +95,14 @@ final class Reign {
                         seat.ids(),
                         sessions,
                         this::heardAfterSilence);
-        Engine.Ports ports =
-                new Engine.Ports(
+        ControllerEngine.Ports ports =
+                new ControllerEngine.Ports(
                         seat.store().store(),
-                        seat.store().decoded(),
+                        seat.store().cache(),
                         seat.time().cluster(),
                         seat.ids(),
                         effector());
-        this.engine = new Engine(epoch, new Registry(controllers()), ports, controllers, journal);
+        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
         running.add(controllers);
         running.add(sessions);
     }
@@ -124,7 +124,7 @@ final class Reign {
         }
 
         /** Steps a machine until it has finished. */
-        void start(Drive drive, String name, Loop.Step machine, BooleanSupplier finished) {
+        void start(Drive drive, String name, StepLoop.Step machine, BooleanSupplier finished) {
             driven =
                     drive.start(
                             name,
@@ -162,31 +162,31 @@ final class Reign {
     }
 
     /** Returns the controller engine. */
-    Engine engine() {
+    ControllerEngine engine() {
         return engine;
     }
 
     private void heardAfterSilence(String node) {
-        engine.nudge(MembershipController.NAME, node);
-        engine.nudge(InstancesController.NAME, InstancesController.ALL);
+        engine.requeue(MembershipController.NAME, node);
+        engine.requeue(InstancesController.NAME, InstancesController.ALL);
     }
 
-    private Effector effector() {
-        Effector group = ChangeEffect.on(seat.store().quorum());
-        Effector work = seat.jobs().effector(seat.threads(), seat.store().store());
-        Effector mail =
+    private EffectExecutor effector() {
+        EffectExecutor group = ChangeEffect.on(seat.store().quorum());
+        EffectExecutor work = seat.jobs().effector(seat.threads(), seat.store().store());
+        EffectExecutor mail =
                 new Post(seat.secrets().opener(), seat.threads(), MAILED_WITHIN)
                         .effector(seat.store().store());
-        Effector ip =
+        EffectExecutor ip =
                 new Tenure(seat.host(), seat.store().store(), seat.time().clock())
                         .effector(seat.threads());
-        Effector name =
+        EffectExecutor name =
                 new Publisher(seat.secrets().opener())
                         .effector(seat.threads(), seat.store().store());
-        Effector stacks =
+        EffectExecutor stacks =
                 new StackKeeper(new Stacks(seat.time().clock()), seat.secrets().opener())
                         .effector(seat.threads(), seat.store().store(), traffic, serverCpu);
-        Effector webhook =
+        EffectExecutor webhook =
                 new Messenger(seat.secrets().opener(), seat.time().clock())
                         .effector(seat.threads(), seat.store().store());
         return (effect, scope) ->
@@ -274,7 +274,7 @@ final class Reign {
             }
 
             @Override
-            public Optional<Jump> jump() {
+            public Optional<ClockJump> jump() {
                 return seat.time().cluster().jump();
             }
         };

@@ -7,9 +7,9 @@ import dev.covey.master.dispatch.Opener;
 import dev.covey.master.dispatch.Signer;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
 import java.util.concurrent.Executor;
@@ -29,7 +29,7 @@ public record Seat(
         String self,
         Storage store,
         Timing time,
-        Ids ids,
+        IdGenerator ids,
         Secrets secrets,
         Telemetry telemetry,
         Jobs jobs,
@@ -41,7 +41,7 @@ public record Seat(
             String self,
             Storage store,
             Timing time,
-            Ids ids,
+            IdGenerator ids,
             Secrets secrets,
             Telemetry telemetry,
             Jobs jobs,
@@ -52,9 +52,9 @@ public record Seat(
     /**
      * The store and its Raft group.
      *
-     * @param decoded resource cache shared by all readers on this master
+     * @param cache resource cache shared by all readers on this master
      */
-    public record Storage(Store store, Decoded decoded, Quorum quorum) {}
+    public record Storage(Store store, ResourceCache cache, QuorumMembership quorum) {}
 
     /** The clocks. */
     public record Timing(Clock clock, ClusterTime cluster) {}

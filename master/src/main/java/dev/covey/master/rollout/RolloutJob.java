@@ -65,13 +65,13 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
         while (clock.since(since).compareTo(PATIENCE) < 0) {
             context.step();
             // One view: a roll-back changes the specification and the state together.
-            Resources now = context.resources();
-            Resource<ClusterSpec, ClusterStatus> cluster = now.need(Type.CLUSTER, id);
-            Optional<ElasticState> state = ElasticState.of(now.view(), id);
+            Resources resources = context.resources();
+            Resource<ClusterSpec, ClusterStatus> cluster = resources.require(Type.CLUSTER, id);
+            Optional<ElasticState> state = ElasticState.of(resources.view(), id);
             ElasticSpec spec = cluster.spec().elastic().orElseThrow();
             Optional<String> end = state.flatMap(s -> end(spec, version, s));
             if (end.isEmpty()) {
-                end = state.flatMap(s -> tried(now, id, spec, s));
+                end = state.flatMap(s -> tried(resources, id, spec, s));
             }
             if (end.isPresent()) {
                 return end.get();
@@ -115,9 +115,9 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
 
     /** Returns the result once the canary instances are healthy; empty until then. */
     private static Optional<String> tried(
-            Resources now, String id, ElasticSpec spec, ElasticState state) {
+            Resources resources, String id, ElasticSpec spec, ElasticState state) {
         long fresh =
-                now.list(Type.INSTANCE).stream()
+                resources.list(Type.INSTANCE).stream()
                         .filter(
                                 i ->
                                         i.spec()

@@ -10,10 +10,10 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,14 +36,14 @@ public final class NextKeys {
     private static final Duration NOTED = Duration.ofSeconds(3);
 
     private final Commands commands;
-    private final Quorum quorum;
-    private final Ids ids;
-    private final Tasks tasks;
+    private final QuorumMembership quorum;
+    private final IdGenerator ids;
+    private final TaskRunner tasks;
     private final ConcurrentHashMap<String, CompletableFuture<Void>> waiting =
             new ConcurrentHashMap<>();
 
     /** Creates an instance that records keys through these commands. */
-    public NextKeys(Commands commands, Quorum quorum, Ids ids, Tasks tasks) {
+    public NextKeys(Commands commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
         this.commands = commands;
         this.quorum = quorum;
         this.ids = ids;
@@ -110,7 +110,7 @@ public final class NextKeys {
                         .filter(member -> !member.leads())
                         .allMatch(
                                 member ->
-                                        view.answers(member)
+                                        view.isReachable(member)
                                                 && member.lag().isPresent()
                                                 && view.committed() - member.lag().getAsLong()
                                                         >= entry);

@@ -10,7 +10,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * @param pause lets that much time pass
  */
-public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Duration> pause) {
+public record Ports(Commands commands, QuorumMembership quorum, Clock clock, Consumer<Duration> pause) {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
     private static final Duration WITHIN = Duration.ofMinutes(3);
@@ -59,7 +59,7 @@ public record Ports(Commands commands, Quorum quorum, Clock clock, Consumer<Dura
         QuorumView view = quorum.view();
         return view.members().stream()
                 .filter(member -> !member.leads())
-                .allMatch(member -> view.answers(member) && quorum.caughtUp(member.node()));
+                .allMatch(member -> view.isReachable(member) && quorum.caughtUp(member.node()));
     }
 
     /** Returns the Ready nodes. */

@@ -1,8 +1,8 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /**
@@ -32,7 +32,7 @@ public record CertificateWarnings(List<String> warnings) {
     }
 
     /** Returns the distinct warnings of all nodes. */
-    public static List<String> all(View view) {
+    public static List<String> all(StoreView view) {
         return view.list(PREFIX).stream()
                 .map(row -> Json.read(row.value(), CertificateWarnings.class))
                 .flatMap(each -> each.warnings().stream())
@@ -42,7 +42,7 @@ public record CertificateWarnings(List<String> warnings) {
     }
 
     /** The change that writes it. */
-    public Change.Put put(String node) {
-        return new Change.Put(row(node), Json.bytes(this));
+    public RowMutation.Put put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 
 /**
@@ -25,14 +25,14 @@ public record ChallengeAnswers(Map<String, String> byToken) {
     }
 
     /** Reads the challenge responses from the store. */
-    public static ChallengeAnswers of(View view) {
+    public static ChallengeAnswers of(StoreView view) {
         return view.get(ROW)
                 .map(row -> Json.read(row.value(), ChallengeAnswers.class))
                 .orElse(NONE);
     }
 
     /** The change that writes them. */
-    public Change.Put put() {
-        return new Change.Put(ROW, Json.bytes(this));
+    public RowMutation.Put put() {
+        return new RowMutation.Put(ROW, Json.bytes(this));
     }
 }

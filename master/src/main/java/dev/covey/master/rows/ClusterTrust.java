@@ -5,9 +5,9 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
@@ -86,12 +86,12 @@ public record ClusterTrust(
     }
 
     /** Reads the trust state; empty if the CA was never rotated. */
-    public static Optional<ClusterTrust> of(View view) {
+    public static Optional<ClusterTrust> of(StoreView view) {
         return view.get(ROW).map(ClusterTrust::read);
     }
 
     /** Decodes the row. */
-    public static ClusterTrust read(Row row) {
+    public static ClusterTrust read(StoreRow row) {
         return Json.read(row.value(), ClusterTrust.class);
     }
 
@@ -148,7 +148,7 @@ public record ClusterTrust(
     }
 
     /** The change that writes it. */
-    public Change.Put put() {
-        return new Change.Put(ROW, Json.bytes(this));
+    public RowMutation.Put put() {
+        return new RowMutation.Put(ROW, Json.bytes(this));
     }
 }

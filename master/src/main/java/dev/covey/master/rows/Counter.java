@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -25,12 +25,12 @@ public record Counter(long up, long down, long weighted) {
     }
 
     /** The counter of a user. */
-    public static Counter of(View view, long number) {
+    public static Counter of(StoreView view, long number) {
         return view.get(row(number)).map(Counter::read).orElse(ZERO);
     }
 
     /** Reads a row. */
-    public static Counter read(Row row) {
+    public static Counter read(StoreRow row) {
         return Json.read(row.value(), Counter.class);
     }
 
@@ -45,8 +45,8 @@ public record Counter(long up, long down, long weighted) {
     }
 
     /** The change that writes it. */
-    public Change put(long number) {
-        return new Change.Put(row(number), Json.bytes(this));
+    public RowMutation put(long number) {
+        return new RowMutation.Put(row(number), Json.bytes(this));
     }
 
     /** The user number of a row's key, if it is one of these. */

@@ -2,8 +2,8 @@ package dev.covey.master.rows;
 
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -19,12 +19,12 @@ public record DomainAccount(SealedSecret key, String thumbprint) {
     public static final String ROW = "a/domain-account";
 
     /** Reads the account; empty if none was created. */
-    public static Optional<DomainAccount> of(View view) {
+    public static Optional<DomainAccount> of(StoreView view) {
         return view.get(ROW).map(row -> Json.read(row.value(), DomainAccount.class));
     }
 
     /** The change that writes it. */
-    public Change.Put put() {
-        return new Change.Put(ROW, Json.bytes(this));
+    public RowMutation.Put put() {
+        return new RowMutation.Put(ROW, Json.bytes(this));
     }
 }

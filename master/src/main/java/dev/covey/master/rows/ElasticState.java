@@ -3,9 +3,9 @@ package dev.covey.master.rows;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,17 +104,17 @@ public record ElasticState(
     }
 
     /** Reads a cluster's state from the store. */
-    public static Optional<ElasticState> of(View view, String cluster) {
+    public static Optional<ElasticState> of(StoreView view, String cluster) {
         return view.get(row(cluster)).map(ElasticState::read);
     }
 
-    private static ElasticState read(Row row) {
+    private static ElasticState read(StoreRow row) {
         return Json.read(row.value(), ElasticState.class);
     }
 
     /** The change that writes it. */
-    public Change.Put put(String cluster) {
-        return new Change.Put(row(cluster), Json.bytes(this));
+    public RowMutation.Put put(String cluster) {
+        return new RowMutation.Put(row(cluster), Json.bytes(this));
     }
 
     /** Returns the state with a scaling decision applied, if it changes the size. */

@@ -2,8 +2,8 @@ package dev.covey.master.rows;
 
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -31,11 +31,11 @@ public record HeldAddress(
     public static final String ROW = "e/virtual-ip";
 
     /** Reads the row from the store. */
-    public static Optional<HeldAddress> of(View view) {
+    public static Optional<HeldAddress> of(StoreView view) {
         return view.get(ROW).map(HeldAddress::read);
     }
 
-    private static HeldAddress read(Row row) {
+    private static HeldAddress read(StoreRow row) {
         return Json.read(row.value(), HeldAddress.class);
     }
 

@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,21 +26,21 @@ public record HeldStack(String cloud, String name, String epoch) {
     }
 
     /** The stack of a cluster. */
-    public static Optional<HeldStack> of(View view, String cluster) {
+    public static Optional<HeldStack> of(StoreView view, String cluster) {
         return view.get(row(cluster)).map(HeldStack::read);
     }
 
     /** Returns the stacks of all clusters. */
-    public static List<HeldStack> all(View view) {
+    public static List<HeldStack> all(StoreView view) {
         return view.list(PREFIX).stream().map(HeldStack::read).toList();
     }
 
-    private static HeldStack read(Row row) {
+    private static HeldStack read(StoreRow row) {
         return Json.read(row.value(), HeldStack.class);
     }
 
     /** The change that writes it. */
-    public Change.Put put(String cluster) {
-        return new Change.Put(row(cluster), Json.bytes(this));
+    public RowMutation.Put put(String cluster) {
+        return new RowMutation.Put(row(cluster), Json.bytes(this));
     }
 }

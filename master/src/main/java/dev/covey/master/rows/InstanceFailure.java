@@ -1,7 +1,7 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ public record InstanceFailure(
     public static final String PREFIX = "e/instance-failure/";
 
     /** Returns all recorded failures, newest first. */
-    public static List<InstanceFailure> list(View view) {
+    public static List<InstanceFailure> list(StoreView view) {
         return view.list(PREFIX).stream()
                 .map(row -> Json.read(row.value(), InstanceFailure.class))
                 .sorted(Comparator.comparing(InstanceFailure::at).reversed())
@@ -35,7 +35,7 @@ public record InstanceFailure(
     }
 
     /** Returns the newest failure of an instance with this id or name. */
-    public static Optional<InstanceFailure> find(View view, String idOrName) {
+    public static Optional<InstanceFailure> find(StoreView view, String idOrName) {
         return list(view).stream()
                 .filter(each -> each.id.equals(idOrName) || each.name.equalsIgnoreCase(idOrName))
                 .findFirst();

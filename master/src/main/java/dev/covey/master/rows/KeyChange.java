@@ -5,9 +5,9 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -27,22 +27,22 @@ public record KeyChange(String next) {
     }
 
     /** Returns a node's pending rotation, if any. */
-    public static Optional<KeyChange> of(View view, String node) {
-        return view.get(row(node)).map(Row::value).map(v -> Json.read(v, KeyChange.class));
+    public static Optional<KeyChange> of(StoreView view, String node) {
+        return view.get(row(node)).map(StoreRow::value).map(v -> Json.read(v, KeyChange.class));
     }
 
     /** Returns whether a key is the node's pinned or pending key. */
-    public static boolean fits(View view, Resource<NodeSpec, NodeStatus> node, String pin) {
+    public static boolean fits(StoreView view, Resource<NodeSpec, NodeStatus> node, String pin) {
         return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
     }
 
     /** Returns whether a key is the node's pending key. */
-    public static boolean isNext(View view, String node, String pin) {
+    public static boolean isNext(StoreView view, String node, String pin) {
         return of(view, node).filter(change -> Sha256Digests.constantTimeEquals(change.next(), pin)).isPresent();
     }
 
     /** The change that writes it. */
-    public Change.Put put(String node) {
-        return new Change.Put(row(node), Json.bytes(this));
+    public RowMutation.Put put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
     }
 }

@@ -3,8 +3,8 @@ package dev.covey.master.rows;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -22,14 +22,14 @@ public record ObservedAddresses(List<String> addresses) {
     }
 
     /** Returns a node's addresses; none if it has not reported any. */
-    public static List<String> of(View view, String node) {
+    public static List<String> of(StoreView view, String node) {
         return view.get(row(node))
                 .map(row -> Json.read(row.value(), ObservedAddresses.class).addresses())
                 .orElse(List.of());
     }
 
     /** Returns the change that stores what an agent reports, without anything malformed. */
-    public static Change update(String node, List<String> reported) {
+    public static RowMutation update(String node, List<String> reported) {
         List<String> addresses =
                 reported.stream()
                         .filter(IpAddress::is)
@@ -43,7 +43,7 @@ public record ObservedAddresses(List<String> addresses) {
                         .sorted()
                         .toList();
         return addresses.isEmpty()
-                ? new Change.Delete(row(node))
-                : new Change.Put(row(node), Json.bytes(new ObservedAddresses(addresses)));
+                ? new RowMutation.Delete(row(node))
+                : new RowMutation.Put(row(node), Json.bytes(new ObservedAddresses(addresses)));
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,11 +39,11 @@ public record ObservedBalancer(String node, String state, String why, Map<String
     }
 
     /** The last report of a load balancer. */
-    public static Optional<ObservedBalancer> of(View view, String balancer) {
+    public static Optional<ObservedBalancer> of(StoreView view, String balancer) {
         return view.get(row(balancer)).map(ObservedBalancer::read);
     }
 
-    private static ObservedBalancer read(Row row) {
+    private static ObservedBalancer read(StoreRow row) {
         return Json.read(row.value(), ObservedBalancer.class);
     }
 
@@ -53,7 +53,7 @@ public record ObservedBalancer(String node, String state, String why, Map<String
     }
 
     /** The change that writes it. */
-    public Change put(String balancer) {
-        return new Change.Put(row(balancer), Json.bytes(this));
+    public RowMutation put(String balancer) {
+        return new RowMutation.Put(row(balancer), Json.bytes(this));
     }
 }

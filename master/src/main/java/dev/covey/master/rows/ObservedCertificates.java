@@ -4,9 +4,9 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -95,12 +95,12 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
     }
 
     /** Returns a node's last report. */
-    public static ObservedCertificates of(View view, String node) {
+    public static ObservedCertificates of(StoreView view, String node) {
         return view.get(row(node)).map(ObservedCertificates::read).orElse(NONE);
     }
 
     /** Decodes a row. */
-    public static ObservedCertificates read(Row row) {
+    public static ObservedCertificates read(StoreRow row) {
         return Json.read(row.value(), ObservedCertificates.class);
     }
 
@@ -130,7 +130,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> b
     }
 
     /** The change that writes it. */
-    public Change put(String node) {
-        return new Change.Put(row(node), Json.bytes(this));
+    public RowMutation put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -23,16 +23,16 @@ public record ObservedInbound(String node, long generation, boolean active, Stri
     }
 
     /** The last report of an inbound. */
-    public static Optional<ObservedInbound> of(View view, String inbound) {
+    public static Optional<ObservedInbound> of(StoreView view, String inbound) {
         return view.get(row(inbound)).map(ObservedInbound::read);
     }
 
-    private static ObservedInbound read(Row row) {
+    private static ObservedInbound read(StoreRow row) {
         return Json.read(row.value(), ObservedInbound.class);
     }
 
     /** The change that writes it. */
-    public Change put(String inbound) {
-        return new Change.Put(row(inbound), Json.bytes(this));
+    public RowMutation put(String inbound) {
+        return new RowMutation.Put(row(inbound), Json.bytes(this));
     }
 }

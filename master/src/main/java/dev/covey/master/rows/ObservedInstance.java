@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -27,16 +27,16 @@ public record ObservedInstance(String node, String state, String why) {
     }
 
     /** The last report of an instance. */
-    public static Optional<ObservedInstance> of(View view, String instance) {
+    public static Optional<ObservedInstance> of(StoreView view, String instance) {
         return view.get(row(instance)).map(ObservedInstance::read);
     }
 
-    private static ObservedInstance read(Row row) {
+    private static ObservedInstance read(StoreRow row) {
         return Json.read(row.value(), ObservedInstance.class);
     }
 
     /** The change that writes it. */
-    public Change put(String instance) {
-        return new Change.Put(row(instance), Json.bytes(this));
+    public RowMutation put(String instance) {
+        return new RowMutation.Put(row(instance), Json.bytes(this));
     }
 }

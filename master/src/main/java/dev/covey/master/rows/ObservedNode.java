@@ -2,9 +2,9 @@ package dev.covey.master.rows;
 
 import dev.covey.model.HostAlert;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,16 +80,16 @@ public record ObservedNode(
     }
 
     /** The last report of a node. */
-    public static ObservedNode of(View view, String node) {
+    public static ObservedNode of(StoreView view, String node) {
         return view.get(row(node)).map(ObservedNode::read).orElse(NONE);
     }
 
-    private static ObservedNode read(Row row) {
+    private static ObservedNode read(StoreRow row) {
         return Json.read(row.value(), ObservedNode.class);
     }
 
     /** The change that writes it. */
-    public Change put(String node) {
-        return new Change.Put(row(node), Json.bytes(this));
+    public RowMutation put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
     }
 }

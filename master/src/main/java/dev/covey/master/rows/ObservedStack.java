@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,16 +85,16 @@ public record ObservedStack(
     }
 
     /** Returns the last observation of a cluster's stack. */
-    public static Optional<ObservedStack> of(View view, String cluster) {
+    public static Optional<ObservedStack> of(StoreView view, String cluster) {
         return view.get(row(cluster)).map(ObservedStack::read);
     }
 
-    private static ObservedStack read(Row row) {
+    private static ObservedStack read(StoreRow row) {
         return Json.read(row.value(), ObservedStack.class);
     }
 
     /** The change that writes it. */
-    public Change.Put put(String cluster) {
-        return new Change.Put(row(cluster), Json.bytes(this));
+    public RowMutation.Put put(String cluster) {
+        return new RowMutation.Put(row(cluster), Json.bytes(this));
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 
 /**
  * What probes say about an inbound. Dispatch stores it in the row {@code o/probe/ID}; a healthy
@@ -26,17 +26,17 @@ public enum ProbeVerdict {
     private record Stored(ProbeVerdict verdict) {}
 
     /** The stored verdict on an inbound. */
-    public static ProbeVerdict of(View view, String inbound) {
+    public static ProbeVerdict of(StoreView view, String inbound) {
         return view.get(PREFIX + inbound)
                 .map(row -> Json.read(row.value(), Stored.class).verdict())
                 .orElse(HEALTHY);
     }
 
     /** The change that stores it. */
-    public Change change(String inbound) {
+    public RowMutation change(String inbound) {
         return this == HEALTHY
-                ? new Change.Delete(PREFIX + inbound)
-                : new Change.Put(PREFIX + inbound, Json.bytes(new Stored(this)));
+                ? new RowMutation.Delete(PREFIX + inbound)
+                : new RowMutation.Put(PREFIX + inbound, Json.bytes(new Stored(this)));
     }
 
     /** Whether it takes the inbound out of subscriptions. */

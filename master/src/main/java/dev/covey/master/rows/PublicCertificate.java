@@ -5,8 +5,8 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ public record PublicCertificate(
     }
 
     /** Reads the current certificate; empty if none was issued. */
-    public static Optional<PublicCertificate> of(View view) {
+    public static Optional<PublicCertificate> of(StoreView view) {
         return view.get(ROW).map(row -> Json.read(row.value(), PublicCertificate.class));
     }
 
@@ -54,7 +54,7 @@ public record PublicCertificate(
     }
 
     /** The change that writes it. */
-    public Change.Put put() {
-        return new Change.Put(ROW, Json.bytes(this));
+    public RowMutation.Put put() {
+        return new RowMutation.Put(ROW, Json.bytes(this));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,12 +34,12 @@ public record PublishedName(
     }
 
     /** Reads the row of the cluster's own name. */
-    public static Optional<PublishedName> of(View view) {
+    public static Optional<PublishedName> of(StoreView view) {
         return of(view, ROW);
     }
 
     /** Reads the row with this key. */
-    public static Optional<PublishedName> of(View view, String row) {
+    public static Optional<PublishedName> of(StoreView view, String row) {
         return view.get(row).map(found -> Json.read(found.value(), PublishedName.class));
     }
 

@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -51,16 +51,16 @@ public record Recovery(
     public record Had(long committed, long last) {}
 
     /** Returns all recoveries, oldest first. */
-    public static List<Recovery> all(View view) {
+    public static List<Recovery> all(StoreView view) {
         return view.list(PREFIX).stream()
-                .map(Row::value)
+                .map(StoreRow::value)
                 .map(value -> Json.read(value, Recovery.class))
                 .sorted(Comparator.comparingLong(Recovery::incarnation))
                 .toList();
     }
 
     /** Returns the latest recovery that excluded this master. */
-    public static Optional<Recovery> without(View view, String node) {
+    public static Optional<Recovery> without(StoreView view, String node) {
         return all(view).reversed().stream().filter(r -> r.left(node)).findFirst();
     }
 
@@ -70,8 +70,8 @@ public record Recovery(
     }
 
     /** The change that writes it. */
-    public Change.Put put() {
-        return new Change.Put(PREFIX + incarnation, Json.bytes(this));
+    public RowMutation.Put put() {
+        return new RowMutation.Put(PREFIX + incarnation, Json.bytes(this));
     }
 
     /** Returns the explanation sent to a node that the cluster no longer knows. */

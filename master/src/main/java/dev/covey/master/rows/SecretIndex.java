@@ -1,8 +1,8 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -33,12 +33,12 @@ public enum SecretIndex {
     }
 
     /** Returns the change that maps a hash to an id. */
-    public Change.Put put(String hash, String id) {
-        return new Change.Put(row(hash), Json.utf8(id));
+    public RowMutation.Put put(String hash, String id) {
+        return new RowMutation.Put(row(hash), Json.utf8(id));
     }
 
     /** Looks up the id for a hash. */
-    public Optional<String> id(View view, String hash) {
+    public Optional<String> id(StoreView view, String hash) {
         return view.get(row(hash)).map(row -> new String(row.value(), StandardCharsets.UTF_8));
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.rows;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,12 +39,12 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
     }
 
     /** The mark of a node. */
-    public static UsageMark of(View view, String node) {
+    public static UsageMark of(StoreView view, String node) {
         return view.get(row(node)).map(UsageMark::read).orElse(NONE);
     }
 
     /** Reads a row. */
-    public static UsageMark read(Row row) {
+    public static UsageMark read(StoreRow row) {
         return Json.read(row.value(), UsageMark.class);
     }
 
@@ -85,7 +85,7 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
     }
 
     /** The change that writes it. */
-    public Change put(String node) {
-        return new Change.Put(row(node), Json.bytes(this));
+    public RowMutation put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
     }
 }

@@ -55,7 +55,7 @@ public final class Workers {
 
     /** Returns an instance's resource requirements. */
     public Need need(ContainerSpec instance) {
-        return Need.of(instance, resources.need(Type.FLAVOR, instance.flavor()).spec());
+        return Need.of(instance, resources.require(Type.FLAVOR, instance.flavor()).spec());
     }
 
     private void occupy(String node, int port) {

@@ -8,7 +8,7 @@ import dev.covey.model.UserStatus;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /** Finds the VPN user that a subscription token belongs to. */
@@ -20,7 +20,7 @@ final class Directory {
      * Returns the token's user. The lookup uses a hash, so its timing reveals nothing about other
      * tokens. The user's own hash must match too, so a stale index row grants no access.
      */
-    static Optional<Resource<UserSpec, UserStatus>> find(View view, String token) {
+    static Optional<Resource<UserSpec, UserStatus>> find(StoreView view, String token) {
         if (!BearerTokens.isSubscription(token)) {
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Subscriptions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
-    private final Supplier<View> views;
+    private final Supplier<StoreView> views;
     private final Opener opener;
     private final InstantSource time;
     private final Boards boards;
@@ -46,7 +46,7 @@ public final class Subscriptions {
      * @param views supplies this master's latest store view
      * @param time cluster time
      */
-    public Subscriptions(Supplier<View> views, Opener opener, InstantSource time, Boards boards) {
+    public Subscriptions(Supplier<StoreView> views, Opener opener, InstantSource time, Boards boards) {
         this.views = views;
         this.opener = opener;
         this.time = time;
@@ -70,7 +70,7 @@ public final class Subscriptions {
      *
      * @throws ProblemException if the user's secrets cannot be opened
      */
-    public Optional<Profile> find(View view, String token) {
+    public Optional<Profile> find(StoreView view, String token) {
         Optional<Resource<UserSpec, UserStatus>> user = Directory.find(view, token);
         try {
             return user.map(found -> profile(view, found, token));
@@ -115,7 +115,7 @@ public final class Subscriptions {
         };
     }
 
-    private Profile profile(View view, Resource<UserSpec, UserStatus> user, String token) {
+    private Profile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         Board board = boards.at(view);
         Counter counter = Counter.of(view, user.spec().number());
         Account account = Account.of(user.spec(), counter, time.instant());

@@ -17,8 +17,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Member;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class SwapJob implements Job {
      */
     public record Ports(
             Commands commands,
-            Quorum quorum,
+            QuorumMembership quorum,
             Telemetry telemetry,
             Clock clock,
             Consumer<Duration> pause) {}
@@ -254,7 +254,7 @@ public final class SwapJob implements Job {
     }
 
     private boolean votes(String node) {
-        return ports.quorum().view().member(node).filter(Member::votes).isPresent();
+        return ports.quorum().view().member(node).filter(QuorumMember::votes).isPresent();
     }
 
     private boolean leads(String node) {

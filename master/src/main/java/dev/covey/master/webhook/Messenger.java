@@ -7,7 +7,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.WebhookSettings;
-import dev.covey.runtime.control.Effector;
+import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.net.ConnectException;
@@ -33,8 +33,8 @@ public record Messenger(Opener opener, InstantSource time) {
      * Returns the executor for {@link WebhookEffect}s. A message may be sent again after a
      * failover.
      */
-    public Effector effector(Executor threads, Store store) {
-        return Effector.blocking(
+    public EffectExecutor effector(Executor threads, Store store) {
+        return EffectExecutor.blocking(
                 threads,
                 (effect, scope) -> {
                     Resource<OwnClusterSpec, ClusterStatus> cluster =

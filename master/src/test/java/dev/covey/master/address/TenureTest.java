@@ -6,9 +6,9 @@ import dev.covey.master.control.address.VirtualIpController;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.VirtualIp;
-import dev.covey.runtime.control.Engine;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.control.ControllerEngine;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 class TenureTest {
     private static final VirtualIp IP = new VirtualIp("10.0.0.50", "eth0");
 
-    private final Tasks tasks = new Tasks("tenure");
-    private final EngineBench bench = new EngineBench(new VirtualIpController("m1"));
+    private final TaskRunner tasks = new TaskRunner("tenure");
+    private final EngineFixture bench = new EngineFixture(new VirtualIpController("m1"));
     private final BlockingQueue<String> done = new LinkedBlockingQueue<>();
 
     @AfterEach
@@ -64,7 +64,7 @@ class TenureTest {
                 "c",
                 spec -> spec.with(StableAddress.NONE.withVirtualIp(Optional.of(IP))));
         bench.settle();
-        EngineBench.Started started = bench.started.getLast();
+        EngineFixture.Started started = bench.started.getLast();
         return new Tenure(host, bench.store, Clock.system())
                 .effector(tasks)
                 .start(started.effect(), started.scope());
@@ -92,7 +92,7 @@ class TenureTest {
         CompletionStage<String> end = held();
         assertThat(done.take()).isEqualTo("check");
         assertThat(done.take()).startsWith("hold");
-        Engine old = bench.engine();
+        ControllerEngine old = bench.engine();
         bench.cluster.elect("m2");
         assertThat(
                         end.toCompletableFuture()

@@ -6,8 +6,8 @@ import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.master.rows.ObservedCertificates.Item;
 import dev.covey.master.rows.ObservedCertificates.Use;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,15 +33,15 @@ final class CertificatesApiTest {
                         use,
                         "CN=" + node,
                         "CN=ca",
-                        Seed.pin(node),
-                        Seed.pin(node),
+                        ResourceSeeder.pin(node),
+                        ResourceSeeder.pin(node),
                         now.minus(Duration.ofHours(20)),
                         now.plus(left));
-        Draft draft = new Draft(rig.store.view());
-        draft.put(
+        TransactionBuilder builder = new TransactionBuilder(rig.store.view());
+        builder.put(
                 ObservedCertificates.row(node),
                 Json.bytes(new ObservedCertificates(node, List.of(item), List.of())));
-        new Seed(rig.store).commit(draft);
+        new ResourceSeeder(rig.store).commit(builder);
     }
 
     private List<String> states() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ final class ConfirmingTest {
 
     @BeforeEach
     void worker() {
-        new Seed(rig.store)
+        new ResourceSeeder(rig.store)
                 .node("w1", NodeRole.WORKER)
                 .status(
                         Kind.NODE,
@@ -119,7 +119,7 @@ final class ConfirmingTest {
     @Test
     void whoIsNoWorkerTakesNothingOver() {
         assertThat(root.post(SELF + "/nodes/nobody:makeMaster", "{}").status()).isEqualTo(404);
-        new Seed(rig.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
+        new ResourceSeeder(rig.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
         assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code())
                 .isEqualTo("node_not_ready");
         assertThat(root.post(SELF + "/nodes/v1:makeMaster", "{}").code()).isEqualTo("not_a_worker");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +30,7 @@ final class ElasticClustersTest {
 
     @BeforeEach
     void seed() {
-        Seed seed = new Seed(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(rig.store);
         seed.create("one", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         seed.create("two", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         seed.create("half", new ImageSpec("c".repeat(64), 1, ImageSpec.Layout.ROOT, false));
@@ -110,7 +110,7 @@ final class ElasticClustersTest {
         ElasticState state =
                 ElasticState.first(2)
                         .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
-        new Seed(rig.store).commit(new Draft(rig.store.view()).put(state.put(id)));
+        new ResourceSeeder(rig.store).commit(new TransactionBuilder(rig.store.view()).put(state.put(id)));
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
         assertThat(
                         root.patch(shop, "{\"image\": \"two\"}")

@@ -24,10 +24,10 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,7 +91,7 @@ final class ForwardTest {
                                         .issue(
                                                 order,
                                                 active.time.instant(),
-                                                Ids.secure()::secret))));
+                                                IdGenerator.secure()::secret))));
     }
 
     private SSLContext server() {
@@ -113,13 +113,13 @@ final class ForwardTest {
     /** Both masters run; the standby finds the active one by its row. */
     private Caller start() {
         int port = active.start(Optional.of(server()), Bounds.PUBLIC);
-        Draft draft = new Draft(active.store.view());
-        var m1 = new Resources(active.store.view()).need(Type.NODE, "m1");
-        draft.update(m1, node(port, Seed.pin("m1")));
-        draft.create(
+        TransactionBuilder builder = new TransactionBuilder(active.store.view());
+        var m1 = new Resources(active.store.view()).require(Type.NODE, "m1");
+        builder.update(m1, node(port, ResourceSeeder.pin("m1")));
+        builder.create(
                 ResourceMeta.first("m2", "master-2", active.time.instant()),
                 node(9, X509Fingerprint.ofKey(standbyKey.publicKey())));
-        new Seed(active.store).commit(draft);
+        new ResourceSeeder(active.store).commit(builder);
         return standby.start().root();
     }
 

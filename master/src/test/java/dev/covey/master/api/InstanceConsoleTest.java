@@ -13,8 +13,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.v1.Said;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +44,13 @@ final class InstanceConsoleTest {
                         InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
                         LaunchSettings.NONE);
-        Draft draft = new Draft(rig.store.view());
-        draft.create(ResourceMeta.first("b1", "blog", rig.time.instant()), spec);
-        draft.create(ResourceMeta.first("b2", "nowhere", rig.time.instant()), spec);
-        draft.status(
+        TransactionBuilder builder = new TransactionBuilder(rig.store.view());
+        builder.create(ResourceMeta.first("b1", "blog", rig.time.instant()), spec);
+        builder.create(ResourceMeta.first("b2", "nowhere", rig.time.instant()), spec);
+        builder.status(
                 new Key(Kind.INSTANCE, "b1"),
                 new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
-        new Seed(rig.store).commit(draft);
+        new ResourceSeeder(rig.store).commit(builder);
     }
 
     @AfterEach
@@ -117,9 +117,9 @@ final class InstanceConsoleTest {
     private void recordFailure(String id, String name) {
         var failure =
                 new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", rig.time.instant());
-        new Seed(rig.store)
+        new ResourceSeeder(rig.store)
                 .commit(
-                        new Draft(rig.store.view())
+                        new TransactionBuilder(rig.store.view())
                                 .put(InstanceFailure.PREFIX + id, Json.bytes(failure)));
     }
 

@@ -12,8 +12,8 @@ import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -176,7 +176,7 @@ final class JoinTest {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":3}");
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         List<Integer> all = new ArrayList<>();
-        try (Tasks tasks = new Tasks("joiners")) {
+        try (TaskRunner tasks = new TaskRunner("joiners")) {
             for (int i = 0; i < 12; i++) {
                 String body = Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
                 CompletableFuture<Integer> answer = new CompletableFuture<>();
@@ -273,7 +273,7 @@ final class JoinTest {
         assertThat(found.findValuesAsString("use")).containsExactly("https", "agents", "raft");
         assertThat(found.findValuesAsString("reached")).containsOnly("silent");
 
-        body.put("secret", JoinSecret.generate(Ids.secure()::secret).text());
+        body.put("secret", JoinSecret.generate(IdGenerator.secure()::secret).text());
         assertThat(nobody.post("/v1/join:dial", Json.text(body)).status()).isEqualTo(401);
         JoinString other = invite("{\"role\":\"worker\"}");
         ObjectNode worker = request(other, key, "127.0.0.1", "worker").put("nonce", "A".repeat(43));

@@ -3,11 +3,11 @@ package dev.covey.master.api;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.quorum.VotingRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A group that says what a test tells it. */
-public final class LoneQuorum implements Quorum {
+public final class LoneQuorum implements QuorumMembership {
 
     /** Nodes that the lead was handed to. */
     public final List<String> transfers = new ArrayList<>();
@@ -46,16 +46,16 @@ public final class LoneQuorum implements Quorum {
 
     @Override
     public QuorumView view() {
-        List<Member> members = new ArrayList<>();
+        List<QuorumMember> members = new ArrayList<>();
         members.add(member(self, true));
         standbys.forEach(s -> members.add(member(s, false)));
         return new QuorumView(self, Optional.of(self), 4, 10, 10, members, false);
     }
 
-    private static Member member(String node, boolean leads) {
-        return new Member(
+    private static QuorumMember member(String node, boolean leads) {
+        return new QuorumMember(
                 PeerSpec.of(node, new HostPort("127.0.0.1", 8445)),
-                Seat.VOTER,
+                VotingRole.VOTER,
                 leads,
                 OptionalLong.of(0),
                 Optional.of(Duration.ZERO));

@@ -6,7 +6,7 @@ import dev.covey.master.fleet.ServerPapers;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import java.net.http.HttpClient;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class OtherCluster implements AutoCloseable {
     private int tokens;
 
     OtherCluster() {
-        new Seed(rig.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
+        new ResourceSeeder(rig.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
         port = rig.start(Optional.of(papers.tls()), Bounds.PUBLIC);
     }
 

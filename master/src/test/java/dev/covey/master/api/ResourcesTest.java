@@ -7,7 +7,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -274,7 +274,7 @@ final class ResourcesTest {
                 "[{\"number\":0,\"address\":\"w1.example\"}] | 409",
             })
     void linksThatCannotBeAreRefused(String links, int status) {
-        new Seed(rig.store).node("w1", NodeRole.WORKER);
+        new ResourceSeeder(rig.store).node("w1", NodeRole.WORKER);
         JsonNode before = root.get(SELF + "/nodes/m1").json();
         Caller.Answer answer = root.patch(SELF + "/nodes/m1", "{\"links\":" + links + "}");
         assertThat(answer.status()).as(answer.toString()).isEqualTo(status);
@@ -297,7 +297,7 @@ final class ResourcesTest {
 
     @Test
     void whoMeetsAChangeOfTheLeadIsToldToAskAgain() {
-        new Seed(rig.store).node("m2", NodeRole.MASTER);
+        new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER);
         rig.quorum.standby("m2").depose();
         Caller.Answer answer = root.post(SELF + "/nodes/m2:makeMaster", "{}");
         assertThat(answer.status()).as(answer.toString()).isEqualTo(503);
@@ -306,7 +306,7 @@ final class ResourcesTest {
 
     @Test
     void aWorkerBecomesAMasterOnlyWhileItIsThere() {
-        Seed seed = new Seed(rig.store).node("w1", NodeRole.WORKER);
+        ResourceSeeder seed = new ResourceSeeder(rig.store).node("w1", NodeRole.WORKER);
         String body = "{\"node\":\"w1\"}";
         assertThat(root.post(SELF + "/masters", body).code()).isEqualTo("node_not_ready");
 
@@ -321,7 +321,7 @@ final class ResourcesTest {
 
     @Test
     void aMasterGoesUnnoticedOnlyWhereTheClusterSurvivesAsMuchWithoutIt() {
-        Seed seed = new Seed(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(rig.store);
         String last = SELF + "/masters/m1";
         assertThat(root.delete(last).code()).isEqualTo("last_voter");
         for (String standby : List.of("m2", "m3")) {
@@ -345,7 +345,7 @@ final class ResourcesTest {
     void anObserverIsAMasterThatIsToldApart() {
         Caller.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
-        Seed seed = new Seed(rig.store).node("m2", NodeRole.MASTER);
+        ResourceSeeder seed = new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER);
         seed.change(Type.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         seed.status(Kind.NODE, "m2", ready());
         rig.quorum.standby("m2");
@@ -361,7 +361,7 @@ final class ResourcesTest {
 
     @Test
     void aWitnessVotesAndIsNeverAMaster() {
-        Seed seed = new Seed(rig.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
+        ResourceSeeder seed = new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
         seed.status(Kind.NODE, "v1", ready());
         rig.quorum.standby("m2").standby("v1");
         JsonNode masters = root.get(SELF + "/masters").json();

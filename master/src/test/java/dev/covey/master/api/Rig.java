@@ -24,14 +24,14 @@ import dev.covey.model.SealedSecret;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.runtime.blob.Blobs;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public final class Rig implements AutoCloseable {
     /** The password of the administrator {@code anna}. */
     public static final String PASSWORD = "correct horse battery";
 
-    private static final PasswordHasher PASSWORDS = new PasswordHasher(Ids.secure()::secret);
+    private static final PasswordHasher PASSWORDS = new PasswordHasher(IdGenerator.secure()::secret);
     private static final String HASH = PASSWORDS.hash(PASSWORD);
 
     /** The store behind it. */
@@ -96,8 +96,8 @@ public final class Rig implements AutoCloseable {
     /** The masters' keys. */
     public final MasterKeys keys;
 
-    private final Ids ids = Ids.secure();
-    private final Tasks tasks = new Tasks("rig");
+    private final IdGenerator ids = IdGenerator.secure();
+    private final TaskRunner tasks = new TaskRunner("rig");
 
     /** What does errands on all workers. */
     final PlayedWorker worker = new PlayedWorker();
@@ -123,17 +123,17 @@ public final class Rig implements AutoCloseable {
 
     /** Writes the first rows. */
     public Rig found() {
-        Seed seed = new Seed(store);
+        ResourceSeeder seed = new ResourceSeeder(store);
         seed.cluster(CLUSTER);
-        Draft draft = new Draft(store.view());
-        draft.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
-        draft.create(
+        TransactionBuilder builder = new TransactionBuilder(store.view());
+        builder.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
+        builder.create(
                 ResourceMeta.first("a1", "anna", time.instant()),
                 new AdminSpec(AccessRole.ADMIN, HASH, false));
-        draft.create(
+        builder.create(
                 ResourceMeta.first("a2", "victor", time.instant()),
                 new AdminSpec(AccessRole.VIEWER, HASH, false));
-        seed.commit(draft);
+        seed.commit(builder);
         return this;
     }
 
@@ -145,7 +145,7 @@ public final class Rig implements AutoCloseable {
                 List.of(new NodeLink(0, "127.0.0.1", 0)),
                 "203.0.113.7",
                 NodePorts.at(NodePorts.DEFAULT_BASE),
-                Seed.pin(NODE),
+                ResourceSeeder.pin(NODE),
                 NodeSpec.Availability.ACTIVE,
                 1000);
     }
@@ -175,8 +175,8 @@ public final class Rig implements AutoCloseable {
                         time,
                         ids,
                         tasks,
-                        new Blobs(Path.of("target", "images", ids.id()))),
-                new ApiPorts.State(store, new Decoded(), quorum, telemetry),
+                        new BlobStore(Path.of("target", "images", ids.id()))),
+                new ApiPorts.State(store, new ResourceCache(), quorum, telemetry),
                 new ApiPorts.Trust(
                         seals(),
                         PASSWORDS,
@@ -210,12 +210,12 @@ public final class Rig implements AutoCloseable {
         return new Seals() {
             @Override
             public SealedSecret seal(String row, String secret) {
-                return Seed.sealed(secret);
+                return ResourceSeeder.sealed(secret);
             }
 
             @Override
             public String open(String row, SealedSecret sealed) {
-                return Seed.open(sealed);
+                return ResourceSeeder.open(sealed);
             }
         };
     }

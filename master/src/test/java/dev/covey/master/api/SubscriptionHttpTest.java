@@ -6,7 +6,7 @@ import dev.covey.master.subscription.relay.RelayProtocol;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -36,7 +36,7 @@ final class SubscriptionHttpTest {
                         .json()
                         .path("id")
                         .asString();
-        Seed seed = new Seed(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(rig.store);
         seed.status(Kind.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
         seed.status(
                 Kind.NODE,

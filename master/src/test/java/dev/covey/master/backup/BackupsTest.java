@@ -18,10 +18,10 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.KeySpaceView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,13 +41,13 @@ class BackupsTest {
 
     private static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
     private static final String PASSPHRASE = "an iron, often";
-    private static final Ids IDS = Ids.secure();
+    private static final IdGenerator IDS = IdGenerator.secure();
     private static final Duration DAY = Duration.ofDays(1);
 
     @TempDir Path disk;
     private Path place = Path.of("");
     private Jobs jobs = new Jobs(List.of());
-    private EngineBench bench = new EngineBench();
+    private EngineFixture bench = new EngineFixture();
 
     @BeforeEach
     void begin() {
@@ -63,7 +63,7 @@ class BackupsTest {
                                                 new Places(bench.clock),
                                                 new OpenSeals(),
                                                 IDS::secret))));
-        bench = new EngineBench(new BackupsController(), new OperationsController(jobs));
+        bench = new EngineFixture(new BackupsController(), new OperationsController(jobs));
         bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
         bench.settle();
     }
@@ -80,12 +80,12 @@ class BackupsTest {
     private static final class OpenSeals implements Seals {
         @Override
         public SealedSecret seal(String row, String secret) {
-            return Seed.sealed(secret);
+            return ResourceSeeder.sealed(secret);
         }
 
         @Override
         public String open(String row, SealedSecret sealed) {
-            return Seed.open(sealed);
+            return ResourceSeeder.open(sealed);
         }
     }
 
@@ -96,7 +96,7 @@ class BackupsTest {
                         place.toString(),
                         everyHours,
                         keep,
-                        Seed.sealed(PASSPHRASE),
+                        ResourceSeeder.sealed(PASSPHRASE),
                         Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
         bench.settle();
@@ -104,7 +104,7 @@ class BackupsTest {
 
     /** Carries out what the controllers have begun last. */
     private void carryOut() {
-        EngineBench.Started begun = bench.started.getLast();
+        EngineFixture.Started begun = bench.started.getLast();
         jobs.effector(Runnable::run, bench.store)
                 .start(begun.effect(), begun.scope())
                 .whenComplete(
@@ -207,7 +207,7 @@ class BackupsTest {
             bench.clock.advance(DAY);
             assertThat(
                             bench.resources()
-                                    .need(Type.OPERATION, "o" + i)
+                                    .require(Type.OPERATION, "o" + i)
                                     .status()
                                     .orElseThrow()
                                     .state())
@@ -223,7 +223,7 @@ class BackupsTest {
     void withoutAPlaceItIsRefused() {
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "", "anna", Map.of()));
         bench.settle();
-        EngineBench.Started begun = bench.started.getLast();
+        EngineFixture.Started begun = bench.started.getLast();
         assertThatThrownBy(
                         () ->
                                 jobs.effector(Runnable::run, bench.store)

@@ -12,11 +12,11 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.FakeClock;
@@ -46,7 +46,7 @@ final class DispatchBench {
     /** Ids of those whose secrets cannot be opened. */
     final Set<String> unopened = new HashSet<>();
 
-    final Seed seed;
+    final ResourceSeeder seed;
     Dispatch dispatch;
 
     DispatchBench() {
@@ -57,7 +57,7 @@ final class DispatchBench {
         this.cluster = cluster;
         cluster.elect("m1");
         this.store = cluster.store("m1");
-        this.seed = new Seed(store);
+        this.seed = new ResourceSeeder(store);
         seed.node("m1", NodeRole.MASTER).node("w1", NodeRole.WORKER).node("w2", NodeRole.WORKER);
         this.dispatch = start();
     }
@@ -66,18 +66,18 @@ final class DispatchBench {
         if (unopened.contains(row.substring(row.lastIndexOf('/') + 1))) {
             throw new ProblemException(new Problem.Failed("seal_broken", "It was changed."));
         }
-        return Seed.open(secret);
+        return ResourceSeeder.open(secret);
     }
 
     /** A new reign of the same member. */
     Dispatch start() {
         ClusterTime time = new ClusterTime(clock);
         time.begin(store.view(), false);
-        Epoch epoch = store.standing().epoch().orElseThrow();
+        Epoch epoch = store.leadershipState().epoch().orElseThrow();
         Dispatch.Ports ports =
                 new Dispatch.Ports(
                         store,
-                        new Decoded(),
+                        new ResourceCache(),
                         group::contains,
                         time,
                         telemetry,
@@ -89,7 +89,7 @@ final class DispatchBench {
                                                 .build()),
                         content -> new byte[] {1});
         return new Dispatch(
-                new Dispatch.Reign(epoch, "m1"), ports, new SeededIds(1), () -> {}, awake::add);
+                new Dispatch.Reign(epoch, "m1"), ports, new SeededIdGenerator(1), () -> {}, awake::add);
     }
 
     DispatchBench activeUser(String id, long number, String... routes) {
@@ -106,15 +106,15 @@ final class DispatchBench {
     DispatchBench activeUsers(int first, int last, IntFunction<String[]> routes) {
         UserStatus active = new UserStatus(UserStatus.State.ACTIVE, Instant.EPOCH);
         for (int from = first; from <= last; from += 40) {
-            Draft draft = new Draft(store.view());
+            TransactionBuilder builder = new TransactionBuilder(store.view());
             for (int n = from; n <= Math.min(last, from + 39); n++) {
                 String id = "u" + n;
-                draft.create(
+                builder.create(
                         ResourceMeta.first(id, id, Instant.EPOCH),
-                        Seed.userSpec(n, 0, Optional.empty(), routes.apply(n)));
-                draft.status(new Key(Kind.USER, id), active);
+                        ResourceSeeder.userSpec(n, 0, Optional.empty(), routes.apply(n)));
+                builder.status(new Key(Kind.USER, id), active);
             }
-            seed.commit(draft);
+            seed.commit(builder);
         }
         return this;
     }
@@ -136,7 +136,7 @@ final class DispatchBench {
 
     /** The hash of an inbound as its node is told of it. */
     SetHash hashOf(String inbound, String node) {
-        Catalog catalog = new Catalog((row, secret) -> Seed.open(secret));
+        Catalog catalog = new Catalog((row, secret) -> ResourceSeeder.open(secret));
         Key key = new Key(Kind.INBOUND, inbound);
         catalog.loadThings(new Resources(store.view()));
         return catalog.node(node).hash(key.toString());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.rows.Counter;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.FromAgent;
@@ -153,10 +153,10 @@ class DispatchTakeoverTest {
         bench.activeUser("broken", 1).activeUser("sound", 2);
         bench.store
                 .commit(
-                        Transaction.of(
+                        StoreTransaction.of(
                                 List.of(),
                                 List.of(
-                                        new Change.Put(
+                                        new RowMutation.Put(
                                                 Counter.row(1), Json.bytes(new Counter(1, 2, 3)))),
                                 "test",
                                 "a counter"))

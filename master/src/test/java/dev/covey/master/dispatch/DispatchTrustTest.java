@@ -11,9 +11,9 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Held;
@@ -28,7 +28,7 @@ final class DispatchTrustTest {
 
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    private final SeededIds ids = new SeededIds(5);
+    private final SeededIdGenerator ids = new SeededIdGenerator(5);
     private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, ids::secret);
     private final DispatchBench bench = new DispatchBench();
     private final PlayedAgent agent = bench.agent("w1").register();
@@ -38,7 +38,7 @@ final class DispatchTrustTest {
     }
 
     private void put(String row, byte[] value) {
-        bench.seed.commit(new Draft(bench.store.view()).put(row, value));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(row, value));
     }
 
     private void aSecondLater() {
@@ -77,9 +77,9 @@ final class DispatchTrustTest {
         var change = new KeyChange("").put("w1");
         put(change.key(), change.value());
         aSecondLater();
-        bench.seed.commit(new Draft(bench.store.view()).delete(change.key()));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(change.key()));
         aSecondLater();
-        assertThat(told()).extracting(Trust::getReplaceKey).containsExactly(Seed.pin("w1"), "");
+        assertThat(told()).extracting(Trust::getReplaceKey).containsExactly(ResourceSeeder.pin("w1"), "");
     }
 
     @Test

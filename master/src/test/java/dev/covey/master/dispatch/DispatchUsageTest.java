@@ -9,8 +9,8 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.UsageBatch;
@@ -150,7 +150,7 @@ class DispatchUsageTest {
 
     @Test
     void a_user_who_crosses_a_limit_is_committed_at_once() {
-        bench.seed.create("u", Seed.userSpec(1, 1000, Optional.empty()));
+        bench.seed.create("u", ResourceSeeder.userSpec(1, 1000, Optional.empty()));
         bench.status("u", UserStatus.State.ACTIVE);
         PlayedAgent agent = registered("w1");
         PlayedAgent other = registered("w2");
@@ -258,11 +258,11 @@ class DispatchUsageTest {
     @Test
     void many_users_deleted_at_once_do_not_keep_the_others_from_being_counted() {
         for (int from = 1; from <= 3000; from += 100) {
-            Draft draft = new Draft(bench.store.view());
+            TransactionBuilder builder = new TransactionBuilder(bench.store.view());
             for (int n = from; n < from + 100; n++) {
-                draft.put(Counter.row(n), Json.utf8("{}"));
+                builder.put(Counter.row(n), Json.utf8("{}"));
             }
-            bench.seed.commit(draft);
+            bench.seed.commit(builder);
         }
         bench.activeUser("u", 3001);
         registered("w1").usage("e1", 1, 3001, 10);

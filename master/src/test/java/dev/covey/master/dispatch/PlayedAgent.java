@@ -1,7 +1,7 @@
 package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.server.Caller;
 import dev.covey.wire.server.Line;
@@ -41,7 +41,7 @@ final class PlayedAgent implements Line {
 
     PlayedAgent(String node, Reception reception) {
         this.node = node;
-        this.pin = Seed.pin(node);
+        this.pin = ResourceSeeder.pin(node);
         this.listener = reception.opened(this);
     }
 

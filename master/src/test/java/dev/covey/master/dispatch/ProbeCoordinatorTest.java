@@ -10,10 +10,10 @@ import dev.covey.master.rows.ProbeVerdict;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.ProbeOutcome;
@@ -77,7 +77,7 @@ final class ProbeCoordinatorTest {
     @Test
     void workersWithOneAddressAreOneWitness() {
         workers(3);
-        NodeSpec second = new Resources(bench.store.view()).need(Type.NODE, "w2").spec();
+        NodeSpec second = new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
         bench.seed.change(Type.NODE, "w3", _ -> second);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
@@ -156,9 +156,9 @@ final class ProbeCoordinatorTest {
         workers(3);
         block("i1");
         after(3);
-        var inbound = new Resources(bench.store.view()).need(Type.INBOUND, "i1");
+        var inbound = new Resources(bench.store.view()).require(Type.INBOUND, "i1");
         bench.seed.commit(
-                new Draft(bench.store.view())
+                new TransactionBuilder(bench.store.view())
                         .update(
                                 inbound,
                                 inbound.meta().labelled(Map.of("probes", "off")).next(),
@@ -219,9 +219,9 @@ final class ProbeCoordinatorTest {
             bench.clock.advance(ProbeCoordinator.INTERVAL);
             bench.settle();
         }
-        View view = bench.store.view();
+        StoreView view = bench.store.view();
         return view.list(ProbeVerdict.PREFIX).stream()
-                .collect(Collectors.toMap(Row::id, row -> ProbeVerdict.of(view, row.id())));
+                .collect(Collectors.toMap(StoreRow::id, row -> ProbeVerdict.of(view, row.id())));
     }
 
     private void answer(String node, PlayedAgent agent) {

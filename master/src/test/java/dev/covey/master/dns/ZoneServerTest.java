@@ -21,12 +21,12 @@ import dev.covey.model.ScalingPolicy;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -59,9 +59,9 @@ class ZoneServerTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final String ZONE = "covey.example.org";
 
-    private final Tasks tasks = new Tasks("zone");
+    private final TaskRunner tasks = new TaskRunner("zone");
     private final MemoryStore store = MemoryStore.single("m1");
-    private final Seed seed = new Seed(store);
+    private final ResourceSeeder seed = new ResourceSeeder(store);
     private final ZoneServer server = new ZoneServer(store, "m1", tasks, new FakeClock());
     private int port;
 
@@ -160,9 +160,9 @@ class ZoneServerTest {
                 new LoadBalancerSpec("shop", "w2", shop.entrance(), List.of(), List.of(), ""));
         assertThat(ask("shop." + ZONE, org.xbill.DNS.Type.A, false).getRcode())
                 .isEqualTo(Rcode.NXDOMAIN);
-        Change.Put serves =
-                (Change.Put) new ObservedBalancer("w2", "active", "", Map.of()).put("b2");
-        seed.commit(new Draft(store.view()).put(serves));
+        RowMutation.Put serves =
+                (RowMutation.Put) new ObservedBalancer("w2", "active", "", Map.of()).put("b2");
+        seed.commit(new TransactionBuilder(store.view()).put(serves));
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.A)).containsExactly("10.0.0.5");
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.AAAA)).isEmpty();
     }
@@ -178,7 +178,7 @@ class ZoneServerTest {
 
     @Test
     void mutilatedPacketsAreSilentlyIgnoredAndFloodsAreCutShort() throws IOException {
-        SeededIds chance = new SeededIds(7);
+        SeededIdGenerator chance = new SeededIdGenerator(7);
         byte[] good =
                 Message.newQuery(
                                 Record.newRecord(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ final class HostileClusterTest {
                             while (true) {
                                 out.write('x');
                                 out.flush();
-                                Tasks.pause(Duration.ofMillis(100));
+                                TaskRunner.pause(Duration.ofMillis(100));
                             }
                         });
         assertThat(refusal.message()).contains("the response timed out");

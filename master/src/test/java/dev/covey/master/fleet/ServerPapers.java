@@ -10,7 +10,7 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;
@@ -22,7 +22,7 @@ public record ServerPapers(String cluster, MasterKeys keys, InstantSource time) 
     /** Of a cluster that is just made. */
     public static ServerPapers make(String cluster, InstantSource time) {
         return new ServerPapers(
-                cluster, MasterKeys.generate(cluster, time.instant(), Ids.secure()::secret), time);
+                cluster, MasterKeys.generate(cluster, time.instant(), IdGenerator.secure()::secret), time);
     }
 
     /** By which others know the cluster. */
@@ -40,7 +40,7 @@ public record ServerPapers(String cluster, MasterKeys keys, InstantSource time) 
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofHours(1));
-        var chain = keys.authority().issue(order, time.instant(), Ids.secure()::secret);
+        var chain = keys.authority().issue(order, time.instant(), IdGenerator.secure()::secret);
         return TlsContexts.context(
                 new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
                 new PinnedTrustManager("", time));

@@ -4,7 +4,7 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class PlayedMailServer implements AutoCloseable {
     /** One with a certificate for an address. */
     public PlayedMailServer(String address) {
         Instant now = Clock.system().instant();
-        authority = CertificateAuthority.create(CLUSTER, now, Ids.secure()::secret);
+        authority = CertificateAuthority.create(CLUSTER, now, IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(
@@ -65,7 +65,7 @@ public final class PlayedMailServer implements AutoCloseable {
                         Set.of(address),
                         Duration.ofHours(1));
         try {
-            List<X509Certificate> chain = authority.issue(order, now, Ids.secure()::secret);
+            List<X509Certificate> chain = authority.issue(order, now, IdGenerator.secure()::secret);
             KeyStore keys = store();
             keys.setKeyEntry(
                     "mail", key.privateKey(), NO_PASSWORD, chain.toArray(X509Certificate[]::new));

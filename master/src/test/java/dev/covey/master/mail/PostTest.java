@@ -11,9 +11,9 @@ import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class PostTest {
 
-    private final Tasks tasks = new Tasks("post");
+    private final TaskRunner tasks = new TaskRunner("post");
     private final MemoryStore store = MemoryStore.single("m1");
     private final PlayedMailServer server = new PlayedMailServer("127.0.0.1");
 
@@ -42,17 +42,17 @@ final class PostTest {
                         server.port(),
                         MailSettings.Security.NONE,
                         "covey",
-                        Optional.of(Seed.sealed("correct horse")),
+                        Optional.of(ResourceSeeder.sealed("correct horse")),
                         "covey@example.org",
                         List.of("ops@example.org"));
-        new Seed(store)
+        new ResourceSeeder(store)
                 .cluster("c")
                 .change(Type.OWN_CLUSTER, "c", spec -> spec.with(Optional.of(settings)));
-        return new Resources(store.view()).need(Type.OWN_CLUSTER, "c");
+        return new Resources(store.view()).require(Type.OWN_CLUSTER, "c");
     }
 
     private String send(Duration bound) throws InterruptedException {
-        SealedSecret code = Seed.sealed("12345678");
+        SealedSecret code = ResourceSeeder.sealed("12345678");
         Letter letter =
                 new Letter(
                         "x",
@@ -60,7 +60,7 @@ final class PostTest {
                         "x",
                         "The code:",
                         Optional.of(new Letter.Code("row", code)));
-        return new Post((_, secret) -> Seed.open(secret), tasks, bound).send(cluster(), letter);
+        return new Post((_, secret) -> ResourceSeeder.open(secret), tasks, bound).send(cluster(), letter);
     }
 
     @Test

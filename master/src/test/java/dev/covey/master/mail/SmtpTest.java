@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.covey.model.MailSettings;
 import dev.covey.model.MailSettings.Security;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class SmtpTest {
                 server.port(),
                 security,
                 "covey",
-                Optional.of(Seed.sealed(PASSWORD)),
+                Optional.of(ResourceSeeder.sealed(PASSWORD)),
                 "covey@example.org",
                 List.of(to));
     }

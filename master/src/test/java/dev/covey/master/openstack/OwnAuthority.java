@@ -11,7 +11,7 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ record OwnAuthority(String pem, SSLContext server) {
 
     static OwnAuthority make() {
         Clock clock = Clock.system();
-        CertificateAuthority authority = CertificateAuthority.create("cloud", clock.instant(), Ids.secure()::secret);
+        CertificateAuthority authority = CertificateAuthority.create("cloud", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(
@@ -36,7 +36,7 @@ record OwnAuthority(String pem, SSLContext server) {
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofDays(1));
-        var certificate = authority.issue(order, clock.instant(), Ids.secure()::secret).getFirst();
+        var certificate = authority.issue(order, clock.instant(), IdGenerator.secure()::secret).getFirst();
         TlsCredentials shown = new TlsCredentials(key.privateKey(), List.of(certificate));
         TrustBundle known = new TrustBundle(List.of(authority.certificate()));
         return new OwnAuthority(

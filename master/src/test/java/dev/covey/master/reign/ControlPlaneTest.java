@@ -10,12 +10,12 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.Clock;
@@ -50,11 +50,11 @@ class ControlPlaneTest {
         return new ControlPlane(
                 new Seat(
                         self,
-                        new Seat.Storage(store, new Decoded(), new NoGroup(self)),
+                        new Seat.Storage(store, new ResourceCache(), new NoGroup(self)),
                         new Seat.Timing(clocks, new ClusterTime(clocks)),
-                        new SeededIds(1),
+                        new SeededIdGenerator(1),
                         new Seat.Secrets(
-                                (row, secret) -> Seed.open(secret),
+                                (row, secret) -> ResourceSeeder.open(secret),
                                 (node, request, keys) ->
                                         CompletableFuture.failedStage(new AssertionError()),
                                 content -> new byte[] {1}),
@@ -65,7 +65,7 @@ class ControlPlaneTest {
     }
 
     /** A group that nobody was let into: the quorum's policy leaves it alone. */
-    private record NoGroup(String self) implements Quorum {
+    private record NoGroup(String self) implements QuorumMembership {
         @Override
         public QuorumView view() {
             return new QuorumView(self, Optional.of(self), 1, 1, 1, List.of(), false);
@@ -114,7 +114,7 @@ class ControlPlaneTest {
 
         @Override
         public Caller caller() {
-            return new Caller("w1", Seed.pin("w1"), "192.0.2.1");
+            return new Caller("w1", ResourceSeeder.pin("w1"), "192.0.2.1");
         }
 
         @Override
@@ -143,7 +143,7 @@ class ControlPlaneTest {
     @BeforeEach
     void threeMastersAndAWorker() {
         cluster.elect("m1");
-        new Seed(cluster.store("m1"))
+        new ResourceSeeder(cluster.store("m1"))
                 .cluster("c")
                 .node("m1", NodeRole.MASTER)
                 .node("m2", NodeRole.MASTER)
@@ -258,7 +258,7 @@ class ControlPlaneTest {
 
     private NodeStatus.State state() {
         return new Resources(cluster.store("m1").view())
-                .need(Type.NODE, "w1")
+                .require(Type.NODE, "w1")
                 .status()
                 .map(NodeStatus::state)
                 .orElse(NodeStatus.State.JOINING);

@@ -1,6 +1,6 @@
 package dev.covey.master.reign;
 
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,10 +9,10 @@ import java.util.Set;
 
 /** Steps machines when a test says so. */
 final class HandDrive implements Drive {
-    private final Map<String, Loop.Step> machines = new LinkedHashMap<>();
+    private final Map<String, StepLoop.Step> machines = new LinkedHashMap<>();
 
     @Override
-    public Driven start(String name, Loop.Step machine) {
+    public Driven start(String name, StepLoop.Step machine) {
         machines.put(name, machine);
         return new Driven() {
             @Override
@@ -35,7 +35,7 @@ final class HandDrive implements Drive {
         boolean busy = true;
         for (int i = 0; i < 200 && busy; i++) {
             busy = false;
-            for (Loop.Step machine : List.copyOf(machines.values())) {
+            for (StepLoop.Step machine : List.copyOf(machines.values())) {
                 busy |= machine.step(nanos).compareTo(Duration.ofMillis(1)) < 0;
             }
         }

@@ -21,11 +21,11 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,13 +39,13 @@ final class PlayedNodes {
 
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    final SeededIds ids = new SeededIds(3);
+    final SeededIdGenerator ids = new SeededIdGenerator(3);
     final CertificateAuthority founding = CertificateAuthority.create("c1", NOW, ids::secret);
     private final TreeMap<String, P256Key> keys = new TreeMap<>();
     final List<String> history = new ArrayList<>();
-    private final EngineBench bench;
+    private final EngineFixture bench;
 
-    PlayedNodes(EngineBench bench, String... names) {
+    PlayedNodes(EngineFixture bench, String... names) {
         this.bench = bench;
         bench.seed.cluster("c1");
         for (String name : names) {
@@ -64,7 +64,7 @@ final class PlayedNodes {
     }
 
     Commands commands() {
-        return new Commands(bench.store, bench.clock, ids, new Decoded());
+        return new Commands(bench.store, bench.clock, ids, new ResourceCache());
     }
 
     /** The authority that issues now. */
@@ -74,7 +74,7 @@ final class PlayedNodes {
                 .map(
                         trust ->
                                 CertificateAuthority.restore(
-                                        Seed.open(trust.issuing().key().orElseThrow()),
+                                        ResourceSeeder.open(trust.issuing().key().orElseThrow()),
                                         TrustBundle.of(trust.issuing().read()).pem()))
                 .orElse(founding);
     }
@@ -92,7 +92,7 @@ final class PlayedNodes {
         for (String node : keys.keySet()) {
             boolean ready =
                     bench.resources()
-                            .need(Type.NODE, node)
+                            .require(Type.NODE, node)
                             .status()
                             .filter(s -> s.state() == NodeStatus.State.READY)
                             .isPresent();
@@ -120,11 +120,11 @@ final class PlayedNodes {
                 CertificateTemplate.node("c1", node, key(node).publicKey(), Set.of(), Set.of());
         Item own = Item.of(issuing().issue(order, NOW, ids::secret).getFirst());
         List<String> digests = believed.certificates().stream().map(X509Fingerprint::of).toList();
-        Draft draft = new Draft(bench.store.view());
-        draft.put(
+        TransactionBuilder builder = new TransactionBuilder(bench.store.view());
+        builder.put(
                 ObservedCertificates.row(node),
                 Json.bytes(new ObservedCertificates(node, List.of(own), digests)));
-        bench.seed.commit(draft);
+        bench.seed.commit(builder);
         if (KeyChange.of(bench.store.view(), node).isPresent()) {
             run(new TakeKey(node));
         }

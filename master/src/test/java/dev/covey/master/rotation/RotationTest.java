@@ -17,8 +17,8 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 final class RotationTest {
 
     private final Job[] jobs = new Job[2];
-    private final EngineBench bench =
-            new EngineBench(
+    private final EngineFixture bench =
+            new EngineFixture(
                     new OperationsController(
                             new Jobs(
                                     List.of(
@@ -62,18 +62,18 @@ final class RotationTest {
         return new Seals() {
             @Override
             public SealedSecret seal(String row, String secret) {
-                return Seed.sealed(secret);
+                return ResourceSeeder.sealed(secret);
             }
 
             @Override
             public String open(String row, SealedSecret sealed) {
-                return Seed.open(sealed);
+                return ResourceSeeder.open(sealed);
             }
         };
     }
 
     private String run() {
-        EngineBench.Started started = bench.started.getLast();
+        EngineFixture.Started started = bench.started.getLast();
         return new Jobs(List.of(jobs))
                 .effector(Runnable::run, bench.store)
                 .start(started.effect(), started.scope())
@@ -86,7 +86,7 @@ final class RotationTest {
     }
 
     private String pin(String node) {
-        return bench.resources().need(Type.NODE, node).spec().keyPin();
+        return bench.resources().require(Type.NODE, node).spec().keyPin();
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.time.Clock;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -72,15 +72,15 @@ public final class SubscriptionRate {
             village.inbound("i" + i, "server " + i, "w" + i % 100, "r" + i % 5);
         }
         for (long first = 1; first <= users; first += BATCH) {
-            Draft draft = new Draft(village.store.view());
+            TransactionBuilder builder = new TransactionBuilder(village.store.view());
             for (long number = first; number < Math.min(first + BATCH, users + 1L); number++) {
-                user(draft, number);
+                user(builder, number);
             }
-            village.seed.commit(draft);
+            village.seed.commit(builder);
         }
     }
 
-    private void user(Draft draft, long number) {
+    private void user(TransactionBuilder builder, long number) {
         String id = "user-" + number;
         String row = "r/user/" + id;
         String hash = BearerTokens.hash(Village.token(number));
@@ -96,8 +96,8 @@ public final class SubscriptionRate {
                         sealer.seal(row, Village.credential(number)),
                         sealer.seal(row, Village.token(number)),
                         hash);
-        draft.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
-        draft.put("x/sub/" + hash, Json.utf8(id));
+        builder.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
+        builder.put("x/sub/" + hash, Json.utf8(id));
     }
 
     private String measure(String format, int threads, int seconds) throws InterruptedException {
@@ -160,6 +160,6 @@ public final class SubscriptionRate {
     }
 
     private void commit() {
-        village.seed.commit(new Draft(village.store.view()).put("c/0", Json.utf8("{}")));
+        village.seed.commit(new TransactionBuilder(village.store.view()).put("c/0", Json.utf8("{}")));
     }
 }

@@ -9,7 +9,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -275,7 +275,7 @@ class SubscriptionsTest {
     @Test
     void theTokenOfADeletedUserOpensNothing() {
         twoRoutes().user(1);
-        village.seed.commit(new Draft(village.store.view()).delete(village.found(1)));
+        village.seed.commit(new TransactionBuilder(village.store.view()).delete(village.found(1)));
 
         assertThat(village.get(1).status()).isEqualTo(404);
     }

@@ -19,10 +19,10 @@ import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.FakeClock;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ public final class Village {
     public final MemoryStore store = MemoryStore.single();
 
     /** Writes rows. */
-    public final Seed seed = new Seed(store);
+    public final ResourceSeeder seed = new ResourceSeeder(store);
 
     /** What nodes report. */
     public final Telemetry telemetry = new Telemetry();
@@ -54,7 +54,7 @@ public final class Village {
     public final Subscriptions subscriptions =
             new Subscriptions(
                     store::view,
-                    (row, secret) -> Seed.open(secret),
+                    (row, secret) -> ResourceSeeder.open(secret),
                     clock,
                     new Boards(telemetry, clock, "m1"));
 
@@ -89,12 +89,12 @@ public final class Village {
                         443,
                         "www.example.com",
                         false,
-                        Seed.sealed("key"),
+                        ResourceSeeder.sealed("key"),
                         PUBLIC_KEY,
                         List.of("0123456789abcdef"),
                         List.of());
         ResourceMeta meta = ResourceMeta.first(id, name, clock.instant());
-        seed.commit(new Draft(store.view()).create(meta, spec));
+        seed.commit(new TransactionBuilder(store.view()).create(meta, spec));
         return inbound(id, InboundStatus.State.ACTIVE);
     }
 
@@ -123,8 +123,8 @@ public final class Village {
     public Village user(long number, long limit, Optional<Instant> expiresAt, String... routes) {
         String id = "user-" + number;
         String hash = BearerTokens.hash(token(number));
-        Draft draft = new Draft(store.view());
-        draft.create(
+        TransactionBuilder builder = new TransactionBuilder(store.view());
+        builder.create(
                 ResourceMeta.first(id, id, clock.instant()),
                 new UserSpec(
                         number,
@@ -134,17 +134,17 @@ public final class Village {
                         expiresAt,
                         List.of(routes),
                         "",
-                        Seed.sealed(credential(number)),
-                        Seed.sealed(token(number)),
+                        ResourceSeeder.sealed(credential(number)),
+                        ResourceSeeder.sealed(token(number)),
                         hash));
-        draft.put("x/sub/" + hash, Json.utf8(id));
-        seed.commit(draft);
+        builder.put("x/sub/" + hash, Json.utf8(id));
+        seed.commit(builder);
         return this;
     }
 
     /** The user as it stands. */
     public Resource<UserSpec, UserStatus> found(long number) {
-        return new Resources(store.view()).need(Type.USER, "user-" + number);
+        return new Resources(store.view()).require(Type.USER, "user-" + number);
     }
 
     /** Changes a user. */
@@ -154,8 +154,8 @@ public final class Village {
 
     /** What was counted of a user. */
     public Village counted(long number, long up, long down, long weighted) {
-        Change.Put put = (Change.Put) new Counter(up, down, weighted).put(number);
-        seed.commit(new Draft(store.view()).put(put.key(), put.value()));
+        RowMutation.Put put = (RowMutation.Put) new Counter(up, down, weighted).put(number);
+        seed.commit(new TransactionBuilder(store.view()).put(put.key(), put.value()));
         return this;
     }
 

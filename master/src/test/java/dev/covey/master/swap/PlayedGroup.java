@@ -1,11 +1,11 @@
 package dev.covey.master.swap;
 
 import dev.covey.model.HostPort;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.quorum.VotingRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,26 +17,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A group whose members a test seats. */
-final class PlayedGroup implements Quorum {
-    final Map<String, Seat> seats = new TreeMap<>();
+final class PlayedGroup implements QuorumMembership {
+    final Map<String, VotingRole> seats = new TreeMap<>();
     String leader;
 
     PlayedGroup(String leader) {
         this.leader = leader;
-        seats.put(leader, Seat.VOTER);
+        seats.put(leader, VotingRole.VOTER);
     }
 
     @Override
     public QuorumView view() {
-        List<Member> members =
+        List<QuorumMember> members =
                 seats.entrySet().stream().map(e -> member(e.getKey(), e.getValue())).toList();
         return new QuorumView(leader, Optional.of(leader), 1, 1, 1, members, false);
     }
 
-    private Member member(String node, Seat seat) {
-        return new Member(
+    private QuorumMember member(String node, VotingRole role) {
+        return new QuorumMember(
                 PeerSpec.of(node, new HostPort(node + ".example", 8445)),
-                seat,
+                role,
                 node.equals(leader),
                 OptionalLong.of(0),
                 Optional.of(Duration.ZERO));

@@ -12,10 +12,10 @@ import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.quorum.Seat;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.ResourceCache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 final class StandInJobTest {
 
     private final PlayedGroup group = new PlayedGroup("m1");
-    private final EngineBench bench =
-            new EngineBench(
+    private final EngineFixture bench =
+            new EngineFixture(
                     new OperationsController(
                             new Jobs(List.of(new Described(OperationSpec.MASTER_STAND_IN)))));
     private State lost = State.LOST;
@@ -36,7 +36,7 @@ final class StandInJobTest {
     @BeforeEach
     void begin() {
         bench.seed.node("m1", NodeRole.MASTER).node("m2", NodeRole.MASTER).node("w1", NodeRole.WORKER);
-        group.seats.put("m2", Seat.VOTER);
+        group.seats.put("m2", VotingRole.VOTER);
         is("w1", State.READY);
         is("m2", State.LOST);
         bench.seed.create(
@@ -60,7 +60,7 @@ final class StandInJobTest {
         is("m2", lost);
         for (String node : List.of("m2", "w1")) {
             if (roles(node).contains(NodeRole.MASTER)) {
-                group.seats.put(node, Seat.VOTER);
+                group.seats.put(node, VotingRole.VOTER);
             } else {
                 group.seats.remove(node);
             }
@@ -68,7 +68,7 @@ final class StandInJobTest {
     }
 
     private Set<NodeRole> roles(String node) {
-        return bench.resources().need(Type.NODE, node).spec().roles();
+        return bench.resources().require(Type.NODE, node).spec().roles();
     }
 
     private String run() {
@@ -76,12 +76,12 @@ final class StandInJobTest {
                 SwapJob.standIn(
                         new SwapJob.Ports(
                                 new Commands(
-                                        bench.store, bench.clock, new SeededIds(2), new Decoded()),
+                                        bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache()),
                                 group,
                                 new Telemetry(),
                                 bench.clock,
                                 this::pause));
-        EngineBench.Started started = bench.started.getLast();
+        EngineFixture.Started started = bench.started.getLast();
         return new Jobs(List.of(job))
                 .effector(Runnable::run, bench.store)
                 .start(started.effect(), started.scope())

@@ -13,10 +13,10 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.quorum.Seat;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.ResourceCache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,18 +31,18 @@ final class SwapJobTest {
 
     private final PlayedGroup group = new PlayedGroup("m1");
     private final Jobs[] jobs = new Jobs[1];
-    private final EngineBench bench = bench();
+    private final EngineFixture bench = bench();
     private boolean follows = true;
 
-    private EngineBench bench() {
-        return new EngineBench(
+    private EngineFixture bench() {
+        return new EngineFixture(
                 new OperationsController(
                         new Jobs(List.of(new Described(OperationSpec.MASTER_SWAP)))));
     }
 
     @BeforeEach
     void begin() {
-        Commands commands = new Commands(bench.store, bench.clock, new SeededIds(2), new Decoded());
+        Commands commands = new Commands(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
         jobs[0] =
                 new Jobs(
                         List.of(
@@ -81,9 +81,9 @@ final class SwapJobTest {
         for (String node : List.of("m1", "w1")) {
             boolean master = roles(node).contains(NodeRole.MASTER);
             if (master && group.seats.containsKey(node)) {
-                group.seats.put(node, Seat.VOTER);
+                group.seats.put(node, VotingRole.VOTER);
             } else if (master) {
-                group.seats.put(node, Seat.LEARNER);
+                group.seats.put(node, VotingRole.LEARNER);
             } else {
                 group.seats.remove(node);
             }
@@ -91,11 +91,11 @@ final class SwapJobTest {
     }
 
     private Set<NodeRole> roles(String node) {
-        return bench.resources().need(Type.NODE, node).spec().roles();
+        return bench.resources().require(Type.NODE, node).spec().roles();
     }
 
     private String run() {
-        EngineBench.Started started = bench.started.getLast();
+        EngineFixture.Started started = bench.started.getLast();
         return jobs[0].effector(Runnable::run, bench.store)
                 .start(started.effect(), started.scope())
                 .toCompletableFuture()

@@ -1,9 +1,9 @@
 package dev.covey.runtime.clustertime;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +21,8 @@ public final class ClusterTime {
     /** The row that carries the last reading. */
     public static final String ROW = "t/now";
 
-    private static final Duration MOST_BETWEEN_MASTERS = Duration.ofSeconds(60);
-    private static final Duration MOST_ALONE = Duration.ofHours(1);
+    private static final Duration MAX_BETWEEN_MASTERS = Duration.ofSeconds(60);
+    private static final Duration MAX_ALONE = Duration.ofHours(1);
     private static final Duration READING_LASTS = Duration.ofSeconds(60);
     private static final Duration GRACE = Duration.ofSeconds(30);
 
@@ -43,7 +43,7 @@ public final class ClusterTime {
     private boolean fresh = true;
     private boolean confirmed;
     private boolean settling;
-    private @Nullable Jump jump;
+    private @Nullable ClockJump jump;
 
     /**
      * Creates a cluster clock that starts at the local wall clock time, until {@link #begin} is
@@ -63,7 +63,7 @@ public final class ClusterTime {
      *
      * @param othersExpected whether there are other masters to compare clocks with
      */
-    public synchronized void begin(View view, boolean othersExpected) {
+    public synchronized void begin(StoreView view, boolean othersExpected) {
         long nanos = clock.nanos();
         Instant wall = clock.instant();
         Instant replicated = read(view).orElse(wall);
@@ -85,9 +85,9 @@ public final class ClusterTime {
     }
 
     /** Returns the cluster time stored in a view, if any. */
-    public static Optional<Instant> read(View view) {
+    public static Optional<Instant> read(StoreView view) {
         return view.get(ROW)
-                .map(Row::value)
+                .map(StoreRow::value)
                 .map(v -> Instant.ofEpochMilli(Json.read(v, Now.class).millis()));
     }
 
@@ -103,7 +103,7 @@ public final class ClusterTime {
             fresh = false;
         }
         settling = fresh && othersExpected && others.isEmpty() && !graceIsOver(nanos);
-        jump = distrust.filter(why -> !settling).map(why -> new Jump(wall, kept, why)).orElse(null);
+        jump = distrust.filter(why -> !settling).map(why -> new ClockJump(wall, kept, why)).orElse(null);
         return advance(distrust.isEmpty() ? wall : kept, nanos);
     }
 
@@ -120,7 +120,7 @@ public final class ClusterTime {
         Duration step = Duration.between(kept, wall).abs();
         if (!others.isEmpty()) {
             Duration apart = apart(wall, nanos);
-            boolean agree = apart.compareTo(MOST_BETWEEN_MASTERS) <= 0;
+            boolean agree = apart.compareTo(MAX_BETWEEN_MASTERS) <= 0;
             confirmed &= !agree;
             if (!confirmed) {
                 return agree
@@ -131,7 +131,7 @@ public final class ClusterTime {
         if (fresh) {
             return distrustAtStart(wall, kept, step, nanos);
         }
-        Duration most = othersExpected ? MOST_BETWEEN_MASTERS : MOST_ALONE;
+        Duration most = othersExpected ? MAX_BETWEEN_MASTERS : MAX_ALONE;
         return step.compareTo(most) <= 0
                 ? Optional.empty()
                 : Optional.of("stepped by " + shown(step));
@@ -143,9 +143,9 @@ public final class ClusterTime {
      */
     private Optional<String> distrustAtStart(
             Instant wall, Instant kept, Duration step, long nanos) {
-        boolean close = step.compareTo(MOST_BETWEEN_MASTERS) <= 0;
+        boolean close = step.compareTo(MAX_BETWEEN_MASTERS) <= 0;
         boolean asked = !othersExpected || graceIsOver(nanos);
-        boolean ahead = !wall.isBefore(kept) || step.compareTo(MOST_ALONE) <= 0;
+        boolean ahead = !wall.isBefore(kept) || step.compareTo(MAX_ALONE) <= 0;
         if (close || (asked && ahead)) {
             return Optional.empty();
         }
@@ -173,7 +173,7 @@ public final class ClusterTime {
     }
 
     /** Records another master's current wall clock time. */
-    public synchronized void heard(String master, Instant wall) {
+    public synchronized void recordPeerTime(String master, Instant wall) {
         others.put(master, new Reading(wall, clock.nanos()));
     }
 
@@ -186,7 +186,7 @@ public final class ClusterTime {
     }
 
     /** Returns the clock jump being ignored as of the last {@link #now}; empty while settling. */
-    public synchronized Optional<Jump> jump() {
+    public synchronized Optional<ClockJump> jump() {
         return Optional.ofNullable(jump);
     }
 
@@ -203,8 +203,8 @@ public final class ClusterTime {
     }
 
     /** Returns the change that stores a cluster time. */
-    public static Change row(Instant time) {
-        return new Change.Put(ROW, Json.bytes(new Now(time.toEpochMilli())));
+    public static RowMutation row(Instant time) {
+        return new RowMutation.Put(ROW, Json.bytes(new Now(time.toEpochMilli())));
     }
 
     private static String shown(Duration step) {

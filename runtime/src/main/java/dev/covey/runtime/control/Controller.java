@@ -1,12 +1,12 @@
 package dev.covey.runtime.control;
 
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.Set;
 
 /**
- * Reconciles desired and observed state by returning plans for the {@link Engine} to commit. Called
+ * Reconciles desired and observed state by returning plans for the {@link ControllerEngine} to commit. Called
  * by one thread at a time; decisions must not depend on state kept between calls.
  */
 public interface Controller {
@@ -17,21 +17,21 @@ public interface Controller {
     Set<String> inputs();
 
     /** Returns the rows that only this controller writes. */
-    Set<Output> outputs();
+    Set<ControllerOutput> outputs();
 
     /** Returns all keys to reconcile at the start of a leader term and on each periodic resync. */
-    Collection<String> keys(View view);
+    Collection<String> keys(StoreView view);
 
     /**
      * Returns the keys to reconcile after a watched row changes. Extra keys are harmless.
      *
      * @param view at or after the change, for finding dependents
      */
-    Collection<String> touched(RowChange change, View view);
+    Collection<String> touched(RowChange change, StoreView view);
 
     /**
      * Reconciles one key. Must be deterministic, and return an empty plan if nothing needs to
      * change. Exceptions are logged and the key is retried later.
      */
-    Plan reconcile(String key, Situation situation);
+    ReconcilePlan reconcile(String key, ReconcileContext context);
 }

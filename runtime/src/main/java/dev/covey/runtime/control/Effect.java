@@ -2,7 +2,7 @@ package dev.covey.runtime.control;
 
 /**
  * Describes a side effect that a controller requests outside the store, such as a remote command,
- * membership change or cloud call. An {@link Effector} executes it.
+ * membership change or cloud call. An {@link EffectExecutor} executes it.
  */
 public interface Effect {
     /**

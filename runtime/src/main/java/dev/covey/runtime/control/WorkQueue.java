@@ -15,31 +15,31 @@ import java.util.TreeSet;
 final class WorkQueue {
     private record Id(String controller, String key) {}
 
-    private final Map<Id, Work> known = new HashMap<>();
-    private final Deque<Work> urgent = new ArrayDeque<>();
-    private final Deque<Work> swept = new ArrayDeque<>();
-    private final TreeSet<Work> timers =
+    private final Map<Id, WorkItem> known = new HashMap<>();
+    private final Deque<WorkItem> urgent = new ArrayDeque<>();
+    private final Deque<WorkItem> swept = new ArrayDeque<>();
+    private final TreeSet<WorkItem> timers =
             new TreeSet<>(
-                    Comparator.<Work>comparingLong(w -> w.timer)
+                    Comparator.<WorkItem>comparingLong(w -> w.timer)
                             .thenComparing(w -> w.controller.name())
                             .thenComparing(w -> w.key));
 
-    Work work(Controller controller, String key) {
+    WorkItem work(Controller controller, String key) {
         return known.computeIfAbsent(
-                new Id(controller.name(), key), id -> new Work(controller, key));
+                new Id(controller.name(), key), id -> new WorkItem(controller, key));
     }
 
     /** Queues a key; if it is being processed, it is queued again afterwards. */
-    void add(Work work) {
+    void add(WorkItem work) {
         enqueue(work, urgent);
     }
 
     /** As {@link #add}, but after everything that is urgent. */
-    void sweep(Work work) {
+    void sweep(WorkItem work) {
         enqueue(work, swept);
     }
 
-    private static void enqueue(Work work, Deque<Work> queue) {
+    private static void enqueue(WorkItem work, Deque<WorkItem> queue) {
         if (work.busy) {
             work.dirty = true;
         } else if (!work.queued) {
@@ -49,8 +49,8 @@ final class WorkQueue {
     }
 
     /** Takes the next key; it is busy until {@link #done}. */
-    Optional<Work> next() {
-        Work work = urgent.isEmpty() ? swept.pollFirst() : urgent.pollFirst();
+    Optional<WorkItem> next() {
+        WorkItem work = urgent.isEmpty() ? swept.pollFirst() : urgent.pollFirst();
         if (work != null) {
             work.queued = false;
             work.busy = true;
@@ -60,7 +60,7 @@ final class WorkQueue {
     }
 
     /** Marks a key as processed. */
-    void done(Work work) {
+    void done(WorkItem work) {
         work.busy = false;
         if (work.dirty) {
             work.dirty = false;
@@ -71,7 +71,7 @@ final class WorkQueue {
     }
 
     /** Schedules a key for a monotonic time, unless it has an earlier timer. */
-    void at(Work work, long nanos) {
+    void at(WorkItem work, long nanos) {
         if (nanos < work.timer) {
             stopTimer(work);
             work.timer = nanos;
@@ -79,7 +79,7 @@ final class WorkQueue {
         }
     }
 
-    private void stopTimer(Work work) {
+    private void stopTimer(WorkItem work) {
         if (work.timer != Long.MAX_VALUE) {
             timers.remove(work);
             work.timer = Long.MAX_VALUE;
@@ -89,7 +89,7 @@ final class WorkQueue {
     /** Queues the keys whose timers have expired. */
     void wake(long nanos) {
         while (nextTimer() <= nanos) {
-            Work due = timers.first();
+            WorkItem due = timers.first();
             stopTimer(due);
             add(due);
         }

@@ -13,12 +13,12 @@ import java.util.List;
 public record PeerSpec(String node, List<HostPort> addresses) {
 
     /** Maximum number of addresses: one per link. */
-    public static final int MOST_ADDRESSES = 8;
+    public static final int MAX_ADDRESSES = 8;
 
     public PeerSpec {
         addresses = List.copyOf(addresses);
         FieldChecks.id("node", node);
-        FieldChecks.range("addresses", addresses.size(), 0, MOST_ADDRESSES);
+        FieldChecks.range("addresses", addresses.size(), 0, MAX_ADDRESSES);
     }
 
     /** A member with one address. */

@@ -22,7 +22,7 @@ public record QuorumView(
         long term,
         long applied,
         long committed,
-        List<Member> members,
+        List<QuorumMember> members,
         boolean changing) {
 
     /** A member is unreachable if the leader has not heard from it for longer than this. */
@@ -34,23 +34,23 @@ public record QuorumView(
     }
 
     /** Returns the member with the given node id. */
-    public Optional<Member> member(String node) {
+    public Optional<QuorumMember> member(String node) {
         return members.stream().filter(m -> m.node().equals(node)).findFirst();
     }
 
     /** The members that vote. */
-    public List<Member> voters() {
-        return members.stream().filter(Member::votes).toList();
+    public List<QuorumMember> voters() {
+        return members.stream().filter(QuorumMember::votes).toList();
     }
 
     /** The group as it would be without a node. */
     public QuorumView without(String node) {
-        List<Member> others = members.stream().filter(m -> !m.node().equals(node)).toList();
+        List<QuorumMember> others = members.stream().filter(m -> !m.node().equals(node)).toList();
         return new QuorumView(self, leader, term, applied, committed, others, changing);
     }
 
     /** Returns whether a member is reachable. Only the leader knows; other members return true. */
-    public boolean answers(Member member) {
+    public boolean isReachable(QuorumMember member) {
         boolean asked = leader.filter(self::equals).isPresent();
         return !asked
                 || member.node().equals(self)
@@ -62,10 +62,10 @@ public record QuorumView(
      *
      * @param zones maps a node to its zone; empty if it has none
      */
-    public Tolerance tolerance(UnaryOperator<String> zones) {
-        return new Tolerance(
+    public FaultTolerance tolerance(UnaryOperator<String> zones) {
+        return new FaultTolerance(
                 voters().stream()
-                        .map(m -> new Tolerance.Vote(zones.apply(m.node()), answers(m)))
+                        .map(m -> new FaultTolerance.Vote(zones.apply(m.node()), isReachable(m)))
                         .toList());
     }
 }

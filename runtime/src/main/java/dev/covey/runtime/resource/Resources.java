@@ -11,8 +11,8 @@ import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.json.RowCodec;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,22 +25,22 @@ import java.util.Optional;
 /** Reads typed resources from a snapshot of the store. Immutable and thread-safe. */
 public final class Resources {
 
-    private final View view;
-    private final Decoded decoded;
+    private final StoreView view;
+    private final ResourceCache cache;
 
     /** Reads a view without a shared cache of decoded rows. */
-    public Resources(View view) {
-        this(view, new Decoded());
+    public Resources(StoreView view) {
+        this(view, new ResourceCache());
     }
 
     /** Reads a view; rows decoded before are taken from the cache. */
-    public Resources(View view, Decoded decoded) {
+    public Resources(StoreView view, ResourceCache cache) {
         this.view = view;
-        this.decoded = decoded;
+        this.cache = cache;
     }
 
     /** Returns the underlying view. */
-    public View view() {
+    public StoreView view() {
         return view;
     }
 
@@ -49,13 +49,13 @@ public final class Resources {
             Type<S, T> type, String id) {
         Key key = new Key(type.kind(), id);
         return view.get(key.specRow())
-                .map(row -> decoded.read(key, row, view.get(key.statusRow())))
+                .map(row -> cache.read(key, row, view.get(key.statusRow())))
                 .filter(resource -> type.spec().isInstance(resource.spec()))
                 .map(Resources::typed);
     }
 
     /** Returns the resource with this id, or throws a not-found problem. */
-    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> need(Type<S, T> type, String id) {
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> require(Type<S, T> type, String id) {
         return get(type, id).orElseThrow(() -> missing(type.kind(), id));
     }
 
@@ -82,12 +82,12 @@ public final class Resources {
     /** All resources of a kind, ordered by id. */
     public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
         Kind kind = type.kind();
-        Map<String, Row> statuses = new HashMap<>();
+        Map<String, StoreRow> statuses = new HashMap<>();
         view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
         List<Resource<S, T>> all = new ArrayList<>();
-        for (Row row : view.list(Key.specPrefix(kind))) {
-            Optional<Row> status = Optional.ofNullable(statuses.get(row.id()));
-            Resource<ResourceSpec, ResourceStatus> resource = decoded.read(new Key(kind, row.id()), row, status);
+        for (StoreRow row : view.list(Key.specPrefix(kind))) {
+            Optional<StoreRow> status = Optional.ofNullable(statuses.get(row.id()));
+            Resource<ResourceSpec, ResourceStatus> resource = cache.read(new Key(kind, row.id()), row, status);
             if (type.spec().isInstance(resource.spec())) {
                 all.add(typed(resource));
             }
@@ -107,8 +107,8 @@ public final class Resources {
     }
 
     /** Decodes one row pair without a view. */
-    static Resource<ResourceSpec, ResourceStatus> decode(Key key, Row row, Optional<Row> status) {
-        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(Row::value));
+    static Resource<ResourceSpec, ResourceStatus> decode(Key key, StoreRow row, Optional<StoreRow> status) {
+        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
     }
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */

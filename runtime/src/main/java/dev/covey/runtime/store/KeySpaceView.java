@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A view of the rows in a key space. */
-public record KeySpaceView(KeySpace keys) implements View {
+public record KeySpaceView(KeySpace keys) implements StoreView {
 
     /** Keys from this one on belong to the store itself. */
     static final Bytes RESERVED = Bytes.of("~");
@@ -26,17 +26,17 @@ public record KeySpaceView(KeySpace keys) implements View {
 
     @Override
     public long incarnation() {
-        return Incarnation.of(keys);
+        return StoreIncarnation.of(keys);
     }
 
     @Override
-    public Optional<Row> get(String key) {
-        return Optional.ofNullable(keys.get(Bytes.of(key))).map(Row::of);
+    public Optional<StoreRow> get(String key) {
+        return Optional.ofNullable(keys.get(Bytes.of(key))).map(StoreRow::of);
     }
 
     @Override
-    public List<Row> list(String prefix) {
-        return keys.list(range(prefix)).stream().map(Row::of).toList();
+    public List<StoreRow> list(String prefix) {
+        return keys.list(range(prefix)).stream().map(StoreRow::of).toList();
     }
 
     /** The revision and nothing of what is stored. */

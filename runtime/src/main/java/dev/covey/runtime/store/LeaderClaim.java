@@ -26,7 +26,7 @@ public record LeaderClaim(String node, Epoch epoch, long revision) {
             return Optional.empty();
         }
         String[] fields = row.value().utf8().split(" ");
-        Epoch epoch = new Epoch(Incarnation.of(keys), Long.parseLong(fields[1]));
+        Epoch epoch = new Epoch(StoreIncarnation.of(keys), Long.parseLong(fields[1]));
         return Optional.of(new LeaderClaim(fields[0], epoch, row.modRevision()));
     }
 

@@ -16,17 +16,17 @@ import java.util.Set;
  * @param claim under which the submitting master is active
  * @param keys what that master has applied so far
  */
-public record PreparedTransaction(Transaction transaction, LeaderClaim claim, KeySpace keys) {
+public record PreparedTransaction(StoreTransaction transaction, LeaderClaim claim, KeySpace keys) {
 
     /** Beyond this size the database accepts only transactions that delete something. */
     private static final long QUOTA_BYTES = 2L << 30;
 
     /** Returns the outcome if it is known without the database. Otherwise submit {@link #txn}. */
-    public Optional<Outcome> earlyOutcome() {
-        return earlier(keys).or(() -> refusal().map(Outcome.Refused::new));
+    public Optional<CommitOutcome> earlyOutcome() {
+        return earlier(keys).or(() -> refusal().map(CommitOutcome.Refused::new));
     }
 
-    private Optional<Outcome> earlier(KeySpace at) {
+    private Optional<CommitOutcome> earlier(KeySpace at) {
         return Optional.ofNullable(transaction.requestId())
                 .flatMap(id -> RequestLog.outcome(at, id));
     }
@@ -36,23 +36,23 @@ public record PreparedTransaction(Transaction transaction, LeaderClaim claim, Ke
             return Optional.of(new StoreRefusal.StaleEpoch(Optional.of(claim.epoch())));
         }
         int count = Math.max(transaction.conditions().size(), transaction.changes().size());
-        if (count > Transaction.MAX_CHANGES) {
+        if (count > StoreTransaction.MAX_CHANGES) {
             return Optional.of(new StoreRefusal.TooMany(count));
         }
         Set<Bytes> seen = new HashSet<>();
         long bytes = 0;
-        for (Change change : transaction.changes()) {
-            Bytes key = Bytes.of(change.key());
+        for (RowMutation mutation : transaction.changes()) {
+            Bytes key = Bytes.of(mutation.key());
             if (key.isEmpty() || key.compareTo(KeySpaceView.RESERVED) >= 0 || !seen.add(key)) {
-                return Optional.of(new StoreRefusal.Malformed(change.key()));
+                return Optional.of(new StoreRefusal.Malformed(mutation.key()));
             }
-            bytes += key.length() + (change instanceof Change.Put put ? put.value().length : 0L);
+            bytes += key.length() + (mutation instanceof RowMutation.Put put ? put.value().length : 0L);
         }
-        if (bytes > Transaction.MAX_BYTES) {
+        if (bytes > StoreTransaction.MAX_BYTES) {
             return Optional.of(new StoreRefusal.TooLarge(bytes));
         }
         return keys.heapBytes() + bytes > QUOTA_BYTES
-                        && transaction.changes().stream().noneMatch(Change.Delete.class::isInstance)
+                        && transaction.changes().stream().noneMatch(RowMutation.Delete.class::isInstance)
                 ? Optional.of(new StoreRefusal.NoSpace(keys.heapBytes(), QUOTA_BYTES))
                 : Optional.empty();
     }
@@ -72,23 +72,23 @@ public record PreparedTransaction(Transaction transaction, LeaderClaim claim, Ke
     }
 
     /** Returns the writes that make these changes and mark their prefixes. */
-    public static List<KvTransaction.Write> writes(List<Change> changes) {
+    public static List<KvTransaction.Write> writes(List<RowMutation> changes) {
         List<KvTransaction.Write> writes = new ArrayList<>();
         Set<Bytes> markers = new LinkedHashSet<>();
-        for (Change change : changes) {
-            Bytes value = change instanceof Change.Put put ? Bytes.wrap(put.value()) : null;
-            writes.add(new KvTransaction.Write(Bytes.of(change.key()), value));
-            markers.add(PrefixMarkers.markerOf(change.key()));
+        for (RowMutation mutation : changes) {
+            Bytes value = mutation instanceof RowMutation.Put put ? Bytes.wrap(put.value()) : null;
+            writes.add(new KvTransaction.Write(Bytes.of(mutation.key()), value));
+            markers.add(PrefixMarkers.markerOf(mutation.key()));
         }
         markers.forEach(marker -> writes.add(new KvTransaction.Write(marker, Bytes.EMPTY)));
         return writes;
     }
 
-    static List<KvTransaction.Compare> compares(Condition condition) {
+    static List<KvTransaction.Compare> compares(CommitCondition condition) {
         return switch (condition) {
-            case Condition.RowAt(String key, long revision) ->
+            case CommitCondition.RowAt(String key, long revision) ->
                     List.of(new KvTransaction.ModifiedAt(Bytes.of(key), revision));
-            case Condition.PrefixUnchanged(String prefix, long since) ->
+            case CommitCondition.PrefixUnchanged(String prefix, long since) ->
                     PrefixMarkers.unchanged(prefix, since);
         };
     }
@@ -98,20 +98,20 @@ public record PreparedTransaction(Transaction transaction, LeaderClaim claim, Ke
      *
      * @param after the keys at the revision of the failure, or later
      */
-    public Outcome explainFailure(KeySpace after) {
-        Optional<Outcome> earlier = earlier(after);
+    public CommitOutcome explainFailure(KeySpace after) {
+        Optional<CommitOutcome> earlier = earlier(after);
         if (earlier.isPresent()) {
             return earlier.get();
         }
         Optional<LeaderClaim> current = LeaderClaim.of(after);
         if (!current.equals(Optional.of(claim))) {
             return transaction.epoch() == null
-                    ? new Outcome.NotLeader(current.map(LeaderClaim::node))
-                    : new Outcome.Refused(
+                    ? new CommitOutcome.NotLeader(current.map(LeaderClaim::node))
+                    : new CommitOutcome.Refused(
                             new StoreRefusal.StaleEpoch(current.map(LeaderClaim::epoch)));
         }
-        View view = new KeySpaceView(after);
-        return new Outcome.Refused(
+        StoreView view = new KeySpaceView(after);
+        return new CommitOutcome.Refused(
                 new StoreRefusal.Conflict(
                         transaction.conditions().stream().filter(c -> !view.holds(c)).findFirst()));
     }

@@ -29,16 +29,16 @@ public final class RequestLog {
     }
 
     /** Returns a request's outcome; empty if it has certainly not been applied. */
-    static Optional<Outcome> outcome(KeySpace keys, RequestId id) {
+    static Optional<CommitOutcome> outcome(KeySpace keys, RequestId id) {
         KeyValue row = keys.get(key(id));
         if (row != null) {
             return Optional.of(
                     row.value().equals(value(id))
-                            ? new Outcome.Done(row.modRevision(), true)
-                            : new Outcome.Refused(new StoreRefusal.RequestIdReused(id)));
+                            ? new CommitOutcome.Done(row.modRevision(), true)
+                            : new CommitOutcome.Refused(new StoreRefusal.RequestIdReused(id)));
         }
         return id.since() < floor(keys)
-                ? Optional.of(new Outcome.Unknown(Optional.of(id)))
+                ? Optional.of(new CommitOutcome.Unknown(Optional.of(id)))
                 : Optional.empty();
     }
 

@@ -14,38 +14,38 @@ import java.util.function.Consumer;
 public interface Store {
 
     /** Returns a snapshot of what this member has applied. */
-    View view();
+    StoreView view();
 
     /**
      * Returns a view with every write acknowledged before this call. Works on any member that can
      * reach the leader, and fails with {@link UnavailableException} if leadership cannot be
      * confirmed.
      */
-    CompletionStage<View> confirmedView();
+    CompletionStage<StoreView> confirmedView();
 
     /**
      * Applies the changes atomically if all conditions hold. Works only on the active master. Once
      * the transaction is committed or rejected, {@link #view()} is at least as new as that
      * decision.
      */
-    CompletionStage<Outcome> commit(Transaction transaction);
+    CompletionStage<CommitOutcome> commit(StoreTransaction transaction);
 
     /**
      * Delivers every later commit that touches a range, in order, each once and whole, one call at
-     * a time. After {@link Batch.CutOff} or {@link Batch.Compacted} nothing more comes: list again
+     * a time. After {@link WatchBatch.CutOff} or {@link WatchBatch.Compacted} nothing more comes: list again
      * and watch from there. The consumer must not block for long; where it runs is the store's
      * choice.
      *
      * @param after the last revision the caller has seen; 0 for all there is
      * @throws dev.covey.model.ProblemException if this member has too many watches already
      */
-    Watch watch(KeyRange keys, long after, Consumer<Batch> consumer);
+    StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer);
 
     /** Watches the rows under a prefix. */
-    default Watch watch(long after, String prefix, Consumer<Batch> consumer) {
+    default StoreWatch watch(long after, String prefix, Consumer<WatchBatch> consumer) {
         return watch(KeySpaceView.range(prefix), after, consumer);
     }
 
     /** Returns this member's view of leadership. */
-    Leadership leadership();
+    StoreLeadership leadership();
 }

@@ -14,14 +14,14 @@ public sealed interface StoreRefusal {
      *
      * @param failed the first failed condition; empty if all hold again by now
      */
-    record Conflict(Optional<Condition> failed) implements StoreRefusal {
+    record Conflict(Optional<CommitCondition> failed) implements StoreRefusal {
         /** Returns the row or prefix that changed. */
         public String key() {
             return failed.map(
                             condition ->
                                     switch (condition) {
-                                        case Condition.RowAt row -> row.key();
-                                        case Condition.PrefixUnchanged rows -> rows.prefix();
+                                        case CommitCondition.RowAt row -> row.key();
+                                        case CommitCondition.PrefixUnchanged rows -> rows.prefix();
                                     })
                     .orElse("");
         }
@@ -49,7 +49,7 @@ public sealed interface StoreRefusal {
         @Override
         public String message() {
             return "Expected a change of at most %d bytes, but it has %d. Split it."
-                    .formatted(Transaction.MAX_BYTES, bytes);
+                    .formatted(StoreTransaction.MAX_BYTES, bytes);
         }
     }
 
@@ -58,7 +58,7 @@ public sealed interface StoreRefusal {
         @Override
         public String message() {
             return "Expected at most %d conditions and changes, but there are %d. Split them."
-                    .formatted(Transaction.MAX_CHANGES, found);
+                    .formatted(StoreTransaction.MAX_CHANGES, found);
         }
     }
 

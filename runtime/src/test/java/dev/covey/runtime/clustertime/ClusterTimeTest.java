@@ -37,7 +37,7 @@ class ClusterTimeTest {
         clock.advance(Duration.ofSeconds(10));
 
         assertThat(time.now()).isEqualTo(START.plusSeconds(10));
-        assertThat(time.jump()).map(Jump::ahead).contains(Duration.ofDays(1));
+        assertThat(time.jump()).map(ClockJump::ahead).contains(Duration.ofDays(1));
 
         time.confirm();
 
@@ -75,8 +75,8 @@ class ClusterTimeTest {
     @Test
     void among_masters_a_step_of_two_minutes_is_not_followed() {
         time.begin(store.view(), true);
-        time.heard("m2", clock.instant());
-        time.heard("m3", clock.instant().plusSeconds(2));
+        time.recordPeerTime("m2", clock.instant());
+        time.recordPeerTime("m3", clock.instant().plusSeconds(2));
         time.now();
         clock.step(Duration.ofMinutes(2));
 
@@ -87,8 +87,8 @@ class ClusterTimeTest {
     @Test
     void one_other_master_that_is_wrong_is_outvoted() {
         time.begin(store.view(), true);
-        time.heard("m2", Instant.EPOCH);
-        time.heard("m3", clock.instant());
+        time.recordPeerTime("m2", Instant.EPOCH);
+        time.recordPeerTime("m3", clock.instant());
 
         assertThat(time.now()).isEqualTo(START);
         assertThat(time.jump()).isEmpty();
@@ -97,10 +97,10 @@ class ClusterTimeTest {
     @Test
     void a_step_that_all_masters_made_is_followed() {
         time.begin(store.view(), true);
-        time.heard("m2", clock.instant());
+        time.recordPeerTime("m2", clock.instant());
         time.now();
         clock.step(Duration.ofMinutes(30));
-        time.heard("m2", clock.instant());
+        time.recordPeerTime("m2", clock.instant());
 
         assertThat(time.now()).isEqualTo(START.plus(Duration.ofMinutes(30)));
     }
@@ -113,7 +113,7 @@ class ClusterTimeTest {
 
         assertThat(time.now()).isEqualTo(START.plus(Duration.ofDays(2)).plusSeconds(1));
         assertThat(time.jump())
-                .map(Jump::why)
+                .map(ClockJump::why)
                 .hasValueSatisfying(w -> assertThat(w).contains("behind"));
     }
 
@@ -123,7 +123,7 @@ class ClusterTimeTest {
         time.begin(store.view(), true);
         assertThat(time.now()).isEqualTo(START.minus(Duration.ofDays(1)));
 
-        time.heard("m2", START.minus(Duration.ofDays(1)));
+        time.recordPeerTime("m2", START.minus(Duration.ofDays(1)));
         clock.advance(Duration.ofSeconds(50));
 
         assertThat(time.now()).isEqualTo(START.minus(Duration.ofDays(1)).plusSeconds(50));
@@ -163,7 +163,7 @@ class ClusterTimeTest {
         recorded(START.minus(Duration.ofDays(30)));
         time.begin(store.view(), true);
         time.now();
-        time.heard("m2", clock.instant().plusSeconds(1));
+        time.recordPeerTime("m2", clock.instant().plusSeconds(1));
 
         assertThat(time.now()).isEqualTo(START);
     }
@@ -171,11 +171,11 @@ class ClusterTimeTest {
     @Test
     void a_confirmed_clock_is_followed_though_the_others_differ() {
         time.begin(store.view(), true);
-        time.heard("m2", clock.instant());
+        time.recordPeerTime("m2", clock.instant());
         time.now();
         clock.step(Duration.ofMinutes(5));
         time.confirm();
-        time.heard("m2", clock.instant().minus(Duration.ofMinutes(5)));
+        time.recordPeerTime("m2", clock.instant().minus(Duration.ofMinutes(5)));
 
         assertThat(time.now()).isEqualTo(START.plus(Duration.ofMinutes(5)));
     }

@@ -4,19 +4,19 @@ import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.Batch;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Condition;
+import dev.covey.runtime.store.WatchBatch;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.PreparedTransaction;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * A store in one map whose answers a test writes: each planned fate replaces the true outcome of
  * the next commit. For one thread.
  */
-public final class ScriptedStore implements Store, Leadership {
+public final class ScriptedStore implements Store, StoreLeadership {
     /** What becomes of a commit. */
     public enum Fate {
         DONE,
@@ -41,14 +41,14 @@ public final class ScriptedStore implements Store, Leadership {
     }
 
     private KeySpace keys = KeySpace.EMPTY;
-    private final List<Consumer<Batch>> watchers = new ArrayList<>();
+    private final List<Consumer<WatchBatch>> watchers = new ArrayList<>();
     private final Deque<Fate> fates = new ArrayDeque<>();
     private final Deque<Runnable> held = new ArrayDeque<>();
 
     private Epoch claimed;
 
     /** All transactions that were given to it. */
-    public final List<Transaction> transactions = new ArrayList<>();
+    public final List<StoreTransaction> transactions = new ArrayList<>();
 
     /** A store whose claim is for this epoch. */
     public ScriptedStore(Epoch claimed) {
@@ -74,12 +74,12 @@ public final class ScriptedStore implements Store, Leadership {
 
     /** Puts a row as somebody else would. */
     public void put(String key, String value) {
-        apply(List.of(new Change.Put(key, Bytes.of(value).toArray())));
+        apply(List.of(new RowMutation.Put(key, Bytes.of(value).toArray())));
     }
 
     /** Deletes a row as somebody else would. */
     public void delete(String key) {
-        apply(List.of(new Change.Delete(key)));
+        apply(List.of(new RowMutation.Delete(key)));
     }
 
     /** The text of a row, empty if absent. */
@@ -88,64 +88,64 @@ public final class ScriptedStore implements Store, Leadership {
     }
 
     /** Tells every watcher the same. */
-    public void tellWatchers(Batch batch) {
+    public void tellWatchers(WatchBatch batch) {
         List.copyOf(watchers).forEach(w -> w.accept(batch));
     }
 
     @Override
-    public CompletionStage<Outcome> commit(Transaction transaction) {
+    public CompletionStage<CommitOutcome> commit(StoreTransaction transaction) {
         transactions.add(transaction);
         Fate fate = fates.isEmpty() ? Fate.DONE : fates.removeFirst();
-        CompletableFuture<Outcome> end = new CompletableFuture<>();
+        CompletableFuture<CommitOutcome> end = new CompletableFuture<>();
         switch (fate) {
             case DONE -> end.complete(judge(transaction));
             case APPLIED_BUT_UNKNOWN -> {
                 judge(transaction);
-                end.complete(new Outcome.Unknown(Optional.empty()));
+                end.complete(new CommitOutcome.Unknown(Optional.empty()));
             }
-            case LOST_AND_UNKNOWN -> end.complete(new Outcome.Unknown(Optional.empty()));
-            case NOT_LEADER -> end.complete(new Outcome.NotLeader(Optional.empty()));
+            case LOST_AND_UNKNOWN -> end.complete(new CommitOutcome.Unknown(Optional.empty()));
+            case NOT_LEADER -> end.complete(new CommitOutcome.NotLeader(Optional.empty()));
             case HELD -> held.add(() -> end.complete(judge(transaction)));
         }
         return end;
     }
 
-    private Outcome judge(Transaction transaction) {
+    private CommitOutcome judge(StoreTransaction transaction) {
         if (transaction.epoch() != null && !claimed.equals(transaction.epoch())) {
-            return new Outcome.Refused(new StoreRefusal.StaleEpoch(Optional.of(claimed)));
+            return new CommitOutcome.Refused(new StoreRefusal.StaleEpoch(Optional.of(claimed)));
         }
-        Optional<Condition> failed =
+        Optional<CommitCondition> failed =
                 transaction.conditions().stream().filter(c -> !view().holds(c)).findFirst();
         if (failed.isPresent()) {
-            return new Outcome.Refused(new StoreRefusal.Conflict(failed));
+            return new CommitOutcome.Refused(new StoreRefusal.Conflict(failed));
         }
         apply(transaction.changes());
-        return new Outcome.Done(keys.revision(), false);
+        return new CommitOutcome.Done(keys.revision(), false);
     }
 
-    private void apply(List<Change> changes) {
+    private void apply(List<RowMutation> changes) {
         keys = keys.apply(PreparedTransaction.writes(changes));
         keys.commitsAfter(keys.revision() - 1, KeyRange.all(), 1)
-                .forEach(commit -> tellWatchers(new Batch.Changes(commit)));
+                .forEach(commit -> tellWatchers(new WatchBatch.Changes(commit)));
     }
 
     @Override
-    public View view() {
+    public StoreView view() {
         return new KeySpaceView(keys);
     }
 
     @Override
-    public CompletionStage<View> confirmedView() {
+    public CompletionStage<StoreView> confirmedView() {
         return CompletableFuture.completedStage(view());
     }
 
     @Override
-    public Watch watch(KeyRange range, long after, Consumer<Batch> consumer) {
+    public StoreWatch watch(KeyRange range, long after, Consumer<WatchBatch> consumer) {
         watchers.add(consumer);
-        return new Watch() {
+        return new StoreWatch() {
             @Override
             public void requestBookmark() {
-                consumer.accept(new Batch.Bookmark(keys.revision()));
+                consumer.accept(new WatchBatch.Bookmark(keys.revision()));
             }
 
             @Override
@@ -156,18 +156,18 @@ public final class ScriptedStore implements Store, Leadership {
     }
 
     @Override
-    public Leadership leadership() {
+    public StoreLeadership leadership() {
         return this;
     }
 
     @Override
-    public Standing standing() {
-        return new Standing(Standing.Role.LEADER, Optional.of(claimed), Optional.empty());
+    public LeadershipState leadershipState() {
+        return new LeadershipState(LeadershipState.Role.LEADER, Optional.of(claimed), Optional.empty());
     }
 
     @Override
-    public Registration onChange(Consumer<Standing> consumer) {
-        consumer.accept(standing());
+    public Registration onChange(Consumer<LeadershipState> consumer) {
+        consumer.accept(leadershipState());
         return () -> {};
     }
 

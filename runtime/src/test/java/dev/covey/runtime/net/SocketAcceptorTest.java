@@ -2,7 +2,7 @@ package dev.covey.runtime.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,7 +16,7 @@ class SocketAcceptorTest {
     @Test
     void aConversationEndsWithItsLifetime() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (Tasks tasks = new Tasks("acceptor");
+        try (TaskRunner tasks = new TaskRunner("acceptor");
                 ServerSocket listener = new ServerSocket(0, 1, loopback);
                 Socket client = new Socket(loopback, listener.getLocalPort())) {
             var acceptor =

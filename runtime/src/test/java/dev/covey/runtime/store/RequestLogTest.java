@@ -13,7 +13,7 @@ class RequestLogTest {
 
     private RequestId applied(String name) {
         RequestId id = new RequestId("test", name, 0, store.view().revision());
-        Words.done(store, Words.change(Words.put("a", name)).withId(id));
+        StoreTestDsl.done(store, StoreTestDsl.change(StoreTestDsl.put("a", name)).withId(id));
         return id;
     }
 
@@ -27,24 +27,24 @@ class RequestLogTest {
 
         KeySpace pruned = RequestLog.prune(keys, 1, 1).flatMap(keys::execute).orElseThrow();
 
-        assertThat(RequestLog.outcome(pruned, kept)).containsInstanceOf(Outcome.Done.class);
+        assertThat(RequestLog.outcome(pruned, kept)).containsInstanceOf(CommitOutcome.Done.class);
         assertThat(RequestLog.outcome(pruned, new RequestId("test", "new", 0, pruned.revision())))
                 .isEmpty();
         var delayed =
                 new PreparedTransaction(
-                        Words.change(Words.put("a", "again")).withId(old),
+                        StoreTestDsl.change(StoreTestDsl.put("a", "again")).withId(old),
                         LeaderClaim.of(before).orElseThrow(),
                         before);
         assertThat(pruned.execute(delayed.txn())).isEmpty();
-        assertThat(delayed.explainFailure(pruned)).isEqualTo(new Outcome.Unknown(Optional.of(old)));
+        assertThat(delayed.explainFailure(pruned)).isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
     }
 
     @Test
     void aRestoreForgetsRequestsAndTheClaim() {
         RequestId old = applied("old");
-        KeySpace next = Incarnation.next(store.view().keys());
-        assertThat(RequestLog.outcome(next, old)).contains(new Outcome.Unknown(Optional.of(old)));
+        KeySpace next = StoreIncarnation.next(store.view().keys());
+        assertThat(RequestLog.outcome(next, old)).contains(new CommitOutcome.Unknown(Optional.of(old)));
         assertThat(LeaderClaim.of(next)).isEmpty();
-        assertThat(Incarnation.of(next)).isEqualTo(2);
+        assertThat(StoreIncarnation.of(next)).isEqualTo(2);
     }
 }

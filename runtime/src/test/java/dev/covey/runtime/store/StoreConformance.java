@@ -1,13 +1,13 @@
 package dev.covey.runtime.store;
 
-import static dev.covey.runtime.store.Words.change;
-import static dev.covey.runtime.store.Words.delete;
-import static dev.covey.runtime.store.Words.done;
-import static dev.covey.runtime.store.Words.get;
-import static dev.covey.runtime.store.Words.keys;
-import static dev.covey.runtime.store.Words.put;
-import static dev.covey.runtime.store.Words.refused;
-import static dev.covey.runtime.store.Words.text;
+import static dev.covey.runtime.store.StoreTestDsl.change;
+import static dev.covey.runtime.store.StoreTestDsl.delete;
+import static dev.covey.runtime.store.StoreTestDsl.done;
+import static dev.covey.runtime.store.StoreTestDsl.get;
+import static dev.covey.runtime.store.StoreTestDsl.keys;
+import static dev.covey.runtime.store.StoreTestDsl.put;
+import static dev.covey.runtime.store.StoreTestDsl.refused;
+import static dev.covey.runtime.store.StoreTestDsl.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +36,7 @@ public abstract class StoreConformance {
     void aRowIsReadAsItWasWritten() {
         long first = done(store(), put("node/a", "1"));
         long second = done(store(), put("node/a", "2"));
-        Row row = store().view().get("node/a").orElseThrow();
+        StoreRow row = store().view().get("node/a").orElseThrow();
         assertThat(second).isEqualTo(first + 1);
         assertThat(text(store().view(), "node/a")).isEqualTo("2");
         assertThat(row.createRevision()).isEqualTo(first);
@@ -56,7 +56,7 @@ public abstract class StoreConformance {
     @Test
     void aViewStaysAsItIs() {
         done(store(), put("a", "1"));
-        View before = store().view();
+        StoreView before = store().view();
         done(store(), put("a", "2"), put("b", "1"));
         done(store(), delete("a"));
 
@@ -69,18 +69,18 @@ public abstract class StoreConformance {
     void aPrefixIsReadPieceByPiece() {
         done(store(), put("a/1", "1"), put("a/2", "1"), put("a/3", "1"), put("b", "1"));
         done(store(), delete("a/2"), put("a/11", "1"));
-        View view = store().view();
-        assertThat(view.list("a/", "", 2)).extracting(Row::key).containsExactly("a/1", "a/11");
-        assertThat(view.list("a/", "a/11", 2)).extracting(Row::key).containsExactly("a/3");
-        assertThat(view.list("a/", "a/2", 2)).extracting(Row::key).containsExactly("a/3");
+        StoreView view = store().view();
+        assertThat(view.list("a/", "", 2)).extracting(StoreRow::key).containsExactly("a/1", "a/11");
+        assertThat(view.list("a/", "a/11", 2)).extracting(StoreRow::key).containsExactly("a/3");
+        assertThat(view.list("a/", "a/2", 2)).extracting(StoreRow::key).containsExactly("a/3");
         assertThat(view.list("a/", "a/3", 2)).isEmpty();
     }
 
     @Test
     void theChangesOfATransactionHappenAllAtOneRevisionOrNotAtAll() {
         long revision = done(store(), put("a", "1"), put("b", "1"));
-        assertThat(store().view().list("")).extracting(Row::modRevision).containsOnly(revision);
-        Condition stale = new Condition.RowAt("a", revision - 1);
+        assertThat(store().view().list("")).extracting(StoreRow::modRevision).containsOnly(revision);
+        CommitCondition stale = new CommitCondition.RowAt("a", revision - 1);
         assertThat(refused(store(), change(stale, put("a", "2"), delete("b"))))
                 .isEqualTo(new StoreRefusal.Conflict(Optional.of(stale)));
         assertThat(store().view().revision()).isEqualTo(revision);
@@ -89,12 +89,12 @@ public abstract class StoreConformance {
 
     @Test
     void aTransactionAssertsTheRowsThatItRead() {
-        Condition absent = new Condition.RowAt("a", 0);
+        CommitCondition absent = new CommitCondition.RowAt("a", 0);
         long first = done(store(), change(absent, put("a", "1")));
         assertThat(refused(store(), change(absent, put("a", "2"))))
                 .isInstanceOf(StoreRefusal.Conflict.class);
-        done(store(), change(new Condition.RowAt("a", first), put("a", "2")));
-        assertThat(refused(store(), change(new Condition.RowAt("a", first), delete("a"))))
+        done(store(), change(new CommitCondition.RowAt("a", first), put("a", "2")));
+        assertThat(refused(store(), change(new CommitCondition.RowAt("a", first), delete("a"))))
                 .isInstanceOf(StoreRefusal.Conflict.class);
         done(store(), delete("a"));
         done(store(), change(absent, put("a", "3")));
@@ -103,12 +103,12 @@ public abstract class StoreConformance {
     @Test
     void aTransactionAssertsThePrefixesThatItRead() {
         done(store(), put("p/a", "1"), put("p/b", "1"), put("q", "1"));
-        Condition unchanged = new Condition.PrefixUnchanged("p/", store().view().revision());
+        CommitCondition unchanged = new CommitCondition.PrefixUnchanged("p/", store().view().revision());
         done(store(), change(unchanged, put("q", "2")));
         done(store(), delete("p/a"));
         assertThat(refused(store(), change(unchanged, put("q", "3"))))
                 .isEqualTo(new StoreRefusal.Conflict(Optional.of(unchanged)));
-        Condition afterDelete = new Condition.PrefixUnchanged("p/", store().view().revision());
+        CommitCondition afterDelete = new CommitCondition.PrefixUnchanged("p/", store().view().revision());
         done(store(), put("p/c", "1"));
         assertThat(refused(store(), change(afterDelete, put("q", "3"))))
                 .isInstanceOf(StoreRefusal.Conflict.class);
@@ -117,10 +117,10 @@ public abstract class StoreConformance {
     @Test
     void aConditionOnAPrefixOfAnyDepthSeesPutsAndDeletions() {
         for (String prefix : List.of("", "r", "r/", "r/us", "r/user/", "r/user/x", "r/user/x/")) {
-            for (Change change : List.of(put("r/user/x/y", "1"), delete("r/user/x/y"))) {
-                Condition unchanged =
-                        new Condition.PrefixUnchanged(prefix, store().view().revision());
-                done(store(), change(unchanged, change));
+            for (RowMutation mutation : List.of(put("r/user/x/y", "1"), delete("r/user/x/y"))) {
+                CommitCondition unchanged =
+                        new CommitCondition.PrefixUnchanged(prefix, store().view().revision());
+                done(store(), change(unchanged, mutation));
                 assertThat(refused(store(), change(unchanged, put("q", "1"))))
                         .isEqualTo(new StoreRefusal.Conflict(Optional.of(unchanged)));
             }
@@ -129,22 +129,22 @@ public abstract class StoreConformance {
 
     @Test
     void aRequestIdIsAppliedOnce() {
-        RequestId id = RequestId.of("test", requestId, Words.bytes(3), store().view().revision());
+        RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         assertThat(store().view().outcomeOf(id)).isEmpty();
         long revision = done(store(), change(put("a", "1")).withId(id));
         done(store(), put("a", "2"));
         assertThat(get(store().commit(change(put("a", "1")).withId(id))))
-                .isEqualTo(new Outcome.Done(revision, true));
+                .isEqualTo(new CommitOutcome.Done(revision, true));
         assertThat(text(store().view(), "a")).isEqualTo("2");
-        assertThat(store().view().outcomeOf(id)).contains(new Outcome.Done(revision, true));
+        assertThat(store().view().outcomeOf(id)).contains(new CommitOutcome.Done(revision, true));
     }
 
     @Test
     void aRequestIdIsRefusedForAnythingElse() {
         long position = store().view().revision();
-        RequestId id = RequestId.of("test", requestId, Words.bytes(3), position);
-        RequestId other = RequestId.of("test", requestId, Words.bytes(4), position);
-        RequestId stranger = RequestId.of("another", requestId, Words.bytes(4), position);
+        RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), position);
+        RequestId other = RequestId.of("test", requestId, StoreTestDsl.bytes(4), position);
+        RequestId stranger = RequestId.of("another", requestId, StoreTestDsl.bytes(4), position);
         done(store(), change(put("a", "1")).withId(id));
         assertThat(refused(store(), change(put("a", "2")).withId(other)))
                 .isEqualTo(new StoreRefusal.RequestIdReused(other));
@@ -154,22 +154,22 @@ public abstract class StoreConformance {
 
     @Test
     void aRefusedTransactionMayBeBuiltAnewUnderTheSameId() {
-        RequestId id = RequestId.of("test", requestId, Words.bytes(3), store().view().revision());
-        Condition absent = new Condition.RowAt("a", 0);
+        RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
+        CommitCondition absent = new CommitCondition.RowAt("a", 0);
         done(store(), put("a", "1"));
         assertThat(refused(store(), change(absent, put("a", "2")).withId(id)))
                 .isInstanceOf(StoreRefusal.Conflict.class);
         assertThat(store().view().outcomeOf(id)).isEmpty();
-        Condition seen = new Condition.RowAt("a", store().view().revision());
+        CommitCondition seen = new CommitCondition.RowAt("a", store().view().revision());
         done(store(), change(seen, put("a", "2")).withId(id));
         assertThat(get(store().commit(change(absent, put("a", "3")).withId(id))))
-                .isEqualTo(new Outcome.Done(store().view().revision(), true));
+                .isEqualTo(new CommitOutcome.Done(store().view().revision(), true));
         assertThat(text(store().view(), "a")).isEqualTo("2");
     }
 
     @Test
     void onlyTheCurrentEpochMayAct() {
-        Epoch epoch = store().leadership().standing().epoch().orElseThrow();
+        Epoch epoch = store().leadership().leadershipState().epoch().orElseThrow();
         done(store(), change(put("a", "1")).under(epoch));
         for (Epoch stale :
                 List.of(
@@ -184,12 +184,12 @@ public abstract class StoreConformance {
 
     @Test
     void limitsHoldAtTheirEdge() {
-        done(store(), puts(Transaction.MAX_CHANGES));
-        assertThat(refused(store(), change(puts(Transaction.MAX_CHANGES + 1))))
-                .isEqualTo(new StoreRefusal.TooMany(Transaction.MAX_CHANGES + 1));
-        int most = Transaction.MAX_BYTES - 100;
-        done(store(), new Change.Put("big", Words.bytes(most)));
-        assertThat(refused(store(), change(new Change.Put("big", Words.bytes(most + 100)))))
+        done(store(), puts(StoreTransaction.MAX_CHANGES));
+        assertThat(refused(store(), change(puts(StoreTransaction.MAX_CHANGES + 1))))
+                .isEqualTo(new StoreRefusal.TooMany(StoreTransaction.MAX_CHANGES + 1));
+        int most = StoreTransaction.MAX_BYTES - 100;
+        done(store(), new RowMutation.Put("big", StoreTestDsl.bytes(most)));
+        assertThat(refused(store(), change(new RowMutation.Put("big", StoreTestDsl.bytes(most + 100)))))
                 .isInstanceOf(StoreRefusal.TooLarge.class);
         assertThat(refused(store(), change(put("a", "1"), put("a", "2"))))
                 .isEqualTo(new StoreRefusal.Malformed("a"));
@@ -200,8 +200,8 @@ public abstract class StoreConformance {
         assertThat(store().view().get("big").orElseThrow().version()).isEqualTo(1);
     }
 
-    private static Change[] puts(int count) {
-        return IntStream.range(0, count).mapToObj(i -> put("k" + i, "")).toArray(Change[]::new);
+    private static RowMutation[] puts(int count) {
+        return IntStream.range(0, count).mapToObj(i -> put("k" + i, "")).toArray(RowMutation[]::new);
     }
 
     @Test
@@ -222,13 +222,13 @@ public abstract class StoreConformance {
     private void increment(int times) {
         int left = times;
         while (left > 0) {
-            View view = store().view();
-            long seen = view.get("counter").map(Row::modRevision).orElse(0L);
+            StoreView view = store().view();
+            long seen = view.get("counter").map(StoreRow::modRevision).orElse(0L);
             String old = text(view, "counter");
             int next = old.isEmpty() ? 1 : Integer.parseInt(old) + 1;
-            Condition unchanged = new Condition.RowAt("counter", seen);
-            Change write = put("counter", Integer.toString(next));
-            if (get(store().commit(change(unchanged, write))) instanceof Outcome.Done) {
+            CommitCondition unchanged = new CommitCondition.RowAt("counter", seen);
+            RowMutation write = put("counter", Integer.toString(next));
+            if (get(store().commit(change(unchanged, write))) instanceof CommitOutcome.Done) {
                 left--;
             }
         }
@@ -240,7 +240,7 @@ public abstract class StoreConformance {
             String value = Integer.toString(i);
             long revision = done(store(), put("a", value));
             for (Store member : members()) {
-                View view = get(member.confirmedView());
+                StoreView view = get(member.confirmedView());
                 assertThat(view.revision()).isGreaterThanOrEqualTo(revision);
                 assertThat(text(view, "a")).isEqualTo(value);
             }
@@ -256,11 +256,11 @@ public abstract class StoreConformance {
 
     @Test
     void aMemberThatDoesNotLeadSaysWhoDoes() {
-        Optional<String> leader = store().leadership().standing().leader();
+        Optional<String> leader = store().leadership().leadershipState().leader();
         for (Store other : others()) {
             assertThat(get(other.commit(change(put("a", "1")))))
-                    .isEqualTo(new Outcome.NotLeader(leader));
-            assertThat(other.leadership().standing().isActive()).isFalse();
+                    .isEqualTo(new CommitOutcome.NotLeader(leader));
+            assertThat(other.leadership().leadershipState().isActive()).isFalse();
             assertThatThrownBy(() -> get(other.leadership().confirm()))
                     .isInstanceOf(UnavailableException.class);
         }

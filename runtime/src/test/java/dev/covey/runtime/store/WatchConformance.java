@@ -1,9 +1,9 @@
 package dev.covey.runtime.store;
 
-import static dev.covey.runtime.store.Words.delete;
-import static dev.covey.runtime.store.Words.done;
-import static dev.covey.runtime.store.Words.get;
-import static dev.covey.runtime.store.Words.put;
+import static dev.covey.runtime.store.StoreTestDsl.delete;
+import static dev.covey.runtime.store.StoreTestDsl.done;
+import static dev.covey.runtime.store.StoreTestDsl.get;
+import static dev.covey.runtime.store.StoreTestDsl.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.kv.KeyEvent;
@@ -33,7 +33,7 @@ public abstract class WatchConformance {
         return members;
     }
 
-    private final Recorder recorder = new Recorder();
+    private final RecordingWatcher watcher = new RecordingWatcher();
     private long start;
 
     @BeforeEach
@@ -43,9 +43,9 @@ public abstract class WatchConformance {
 
     @Test
     void everyMemberTellsEveryRevisionOnceAndInOrder() {
-        List<Recorder> recorders = new ArrayList<>();
+        List<RecordingWatcher> recorders = new ArrayList<>();
         for (Store member : members()) {
-            Recorder each = new Recorder();
+            RecordingWatcher each = new RecordingWatcher();
             recorders.add(each);
             member.watch(start, "", each);
         }
@@ -53,7 +53,7 @@ public abstract class WatchConformance {
         for (int i = 0; i < 50; i++) {
             revisions.add(done(store(), put("k" + i % 7, Integer.toString(i))));
         }
-        for (Recorder each : recorders) {
+        for (RecordingWatcher each : recorders) {
             each.awaitRevision(revisions.getLast());
             assertThat(each.revisions()).isEqualTo(revisions);
         }
@@ -61,11 +61,11 @@ public abstract class WatchConformance {
 
     @Test
     void theChangesOfATransactionAreToldTogether() {
-        store().watch(start, "w/", recorder);
+        store().watch(start, "w/", watcher);
         done(store(), put("w/a", "1"));
         long last = done(store(), put("w/b", "1"), delete("w/a"), put("x", "1"));
-        recorder.awaitRevision(last);
-        Batch.Changes changes = (Batch.Changes) recorder.batches().getLast();
+        watcher.awaitRevision(last);
+        WatchBatch.Changes changes = (WatchBatch.Changes) watcher.batches().getLast();
         assertThat(changes.rows()).extracting(RowChange::key).containsExactly("w/b", "w/a");
         RowChange made = changes.rows().getFirst();
         RowChange deleted = changes.rows().getLast();
@@ -77,15 +77,15 @@ public abstract class WatchConformance {
 
     @Test
     void onlyWhatIsWatchedIsTold() {
-        store().watch(start, "w/", recorder);
+        store().watch(start, "w/", watcher);
 
         done(store(), put("v/a", "1"));
         long first = done(store(), put("w/a", "1"));
 
         done(store(), put("w0", "1"));
         long last = done(store(), delete("w/a"));
-        recorder.awaitRevision(last);
-        assertThat(recorder.revisions()).containsExactly(first, last);
+        watcher.awaitRevision(last);
+        assertThat(watcher.revisions()).containsExactly(first, last);
     }
 
     @Test
@@ -94,45 +94,45 @@ public abstract class WatchConformance {
         for (int i = 0; i < 20; i++) {
             revisions.add(done(store(), put("a", Integer.toString(i))));
         }
-        store().watch(revisions.get(9), "a", recorder);
+        store().watch(revisions.get(9), "a", watcher);
         revisions.add(done(store(), put("a", "last")));
-        recorder.awaitRevision(revisions.getLast());
-        assertThat(recorder.revisions()).isEqualTo(revisions.subList(10, 21));
+        watcher.awaitRevision(revisions.getLast());
+        assertThat(watcher.revisions()).isEqualTo(revisions.subList(10, 21));
     }
 
     @Test
     void aListAndAWatchFromItsRevisionMissNothing() {
         done(store(), put("a", "1"));
-        View view = store().view();
+        StoreView view = store().view();
         long next = done(store(), put("a", "2"));
-        store().watch(view.revision(), "", recorder);
-        recorder.awaitRevision(next);
-        assertThat(recorder.revisions()).containsExactly(next);
+        store().watch(view.revision(), "", watcher);
+        watcher.awaitRevision(next);
+        assertThat(watcher.revisions()).containsExactly(next);
     }
 
     @Test
     void aBookmarkComesAfterEverythingBeforeIt() {
-        Watch watch = store().watch(start, "a", recorder);
+        StoreWatch watch = store().watch(start, "a", watcher);
         long first = done(store(), put("a", "1"));
         long second = done(store(), put("b", "1"));
         watch.requestBookmark();
-        recorder.awaitLast(batch -> batch instanceof Batch.Bookmark);
-        assertThat(recorder.revisions()).containsExactly(first);
-        assertThat(((Batch.Bookmark) recorder.batches().getLast()).revision())
+        watcher.awaitLast(batch -> batch instanceof WatchBatch.Bookmark);
+        assertThat(watcher.revisions()).containsExactly(first);
+        assertThat(((WatchBatch.Bookmark) watcher.batches().getLast()).revision())
                 .isGreaterThanOrEqualTo(second);
     }
 
     @Test
     void whatIsCompactedIsSaidToBe() {
         for (int i = 0; i <= KeySpace.MAX_HISTORY_BYTES >> 20; i++) {
-            done(store(), new Change.Put("a", Words.bytes(1 << 20)));
+            done(store(), new RowMutation.Put("a", StoreTestDsl.bytes(1 << 20)));
         }
         long floor = store().view().keys().floor();
-        store().watch(floor - 1, "a", recorder);
-        recorder.awaitLast(batch -> true);
-        assertThat(recorder.batches()).containsExactly(new Batch.Compacted(floor));
+        store().watch(floor - 1, "a", watcher);
+        watcher.awaitLast(batch -> true);
+        assertThat(watcher.batches()).containsExactly(new WatchBatch.Compacted(floor));
 
-        Recorder sound = new Recorder();
+        RecordingWatcher sound = new RecordingWatcher();
         store().watch(floor, "a", sound);
         sound.awaitRevision(store().view().revision());
         assertThat(sound.revisions()).startsWith(floor + 1);
@@ -140,19 +140,19 @@ public abstract class WatchConformance {
 
     @Test
     void aClosedWatchIsSilent() {
-        Watch watch = store().watch(start, "", recorder);
-        recorder.awaitRevision(done(store(), put("a", "1")));
+        StoreWatch watch = store().watch(start, "", watcher);
+        watcher.awaitRevision(done(store(), put("a", "1")));
         watch.close();
         done(store(), put("a", "2"));
-        Recorder later = new Recorder();
+        RecordingWatcher later = new RecordingWatcher();
         store().watch(start, "", later);
         later.awaitRevision(store().view().revision());
-        assertThat(recorder.revisions()).hasSize(1);
+        assertThat(watcher.revisions()).hasSize(1);
     }
 
     @Test
     void concurrentWritersAreToldWithoutGapsAndRepeats() throws InterruptedException {
-        store().watch(start, "", recorder);
+        store().watch(start, "", watcher);
         List<Thread> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             String key = "k" + i;
@@ -161,10 +161,10 @@ public abstract class WatchConformance {
         for (Thread writer : writers) {
             writer.join();
         }
-        recorder.awaitRevision(get(store().confirmedView()).revision());
-        List<Long> revisions = recorder.revisions();
+        watcher.awaitRevision(get(store().confirmedView()).revision());
+        List<Long> revisions = watcher.revisions();
         assertThat(revisions).hasSize(8 * 25).isSorted().doesNotHaveDuplicates();
-        assertThat(recorder.commits().stream().flatMap(commit -> commit.events().stream()))
+        assertThat(watcher.commits().stream().flatMap(commit -> commit.events().stream()))
                 .extracting(KeyEvent::kind)
                 .containsOnly(KeyEvent.Kind.PUT);
     }

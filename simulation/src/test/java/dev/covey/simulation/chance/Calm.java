@@ -60,7 +60,7 @@ final class Calm {
                     machine.agent().map(Agent::standing).filter(s -> s.live()).isPresent(),
                     machine.name() + " has no session");
             check(
-                    store.need(Type.NODE, machine.name())
+                    store.require(Type.NODE, machine.name())
                             .status()
                             .filter(status -> status.state() == NodeStatus.State.READY)
                             .isPresent(),

@@ -1,6 +1,6 @@
 package dev.covey.simulation.chance;
 
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.Machine;
 import dev.covey.simulation.Simulation;
 import dev.covey.simulation.store.MasterStore;
@@ -122,7 +122,7 @@ final class Faults {
 
     /** As fast or as slow as a clock may be, or anything between. */
     private void run(Machine machine) {
-        int most = (int) (SingletonTimes.RATE_ERROR * 1000);
+        int most = (int) (SingletonTimeouts.RATE_ERROR * 1000);
         double rate = 1 + (dice.below(2 * most + 1) - most) / 1000.0;
         say("clock of %s at %.3f".formatted(machine.name(), rate), () -> machine.clock().run(rate));
     }

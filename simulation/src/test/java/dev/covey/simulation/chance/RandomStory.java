@@ -5,7 +5,7 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.Simulation;
 import dev.covey.simulation.store.Flaw;
 import java.time.Duration;
@@ -80,7 +80,7 @@ final class RandomStory {
                 port,
                 "www.example.com",
                 false,
-                Seed.sealed("k".repeat(43)),
+                ResourceSeeder.sealed("k".repeat(43)),
                 "k".repeat(43),
                 List.of("ab"),
                 List.of());

@@ -6,7 +6,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,14 +38,14 @@ final class Whole {
     /** Each resource has its name, each name its resource, and each status, too. */
     private void rows(Kind kind) {
         Set<String> ids = new HashSet<>(store.view().ids(kind));
-        for (Row status : store.view().list(Key.statusPrefix(kind))) {
+        for (StoreRow status : store.view().list(Key.statusPrefix(kind))) {
             check(ids.contains(status.id()), status.key() + " is the status of nothing");
         }
         if (kind.named()) {
-            for (Row name : store.view().list(Key.nameRow(kind, ""))) {
+            for (StoreRow name : store.view().list(Key.nameRow(kind, ""))) {
                 check(ids.contains(text(name)), name.key() + " is the name of nothing");
             }
-            for (Row spec : store.view().list(Key.specPrefix(kind))) {
+            for (StoreRow spec : store.view().list(Key.specPrefix(kind))) {
                 String name = RowCodec.read(kind, spec.value(), 0, Optional.empty()).name();
                 boolean its =
                         store.view()
@@ -57,7 +57,7 @@ final class Whole {
         }
     }
 
-    private static String text(Row row) {
+    private static String text(StoreRow row) {
         return new String(row.value(), StandardCharsets.UTF_8);
     }
 

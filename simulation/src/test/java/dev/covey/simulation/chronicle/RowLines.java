@@ -25,7 +25,7 @@ import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
 import dev.covey.model.json.EnumNames;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class RowLines {
     }
 
     /** Learns the names of what there is without a word. */
-    public void learn(Row row) {
+    public void learn(StoreRow row) {
         key(row.key(), "r/").ifPresent(key -> learn(spec(key, row)));
     }
 
@@ -76,7 +76,7 @@ public final class RowLines {
         return Optional.empty();
     }
 
-    private static Resource<ResourceSpec, ResourceStatus> spec(Key key, Row row) {
+    private static Resource<ResourceSpec, ResourceStatus> spec(Key key, StoreRow row) {
         return RowCodec.read(key.kind(), row.value(), row.modRevision(), Optional.empty());
     }
 
@@ -110,7 +110,7 @@ public final class RowLines {
             return;
         }
         learn(now);
-        Optional<Row> previous = change.previous();
+        Optional<StoreRow> previous = change.previous();
         if (previous.isEmpty()) {
             chronicle.say(who(key), "created");
             return;
@@ -166,7 +166,7 @@ public final class RowLines {
         }
     }
 
-    private static ResourceStatus status(Key key, Row row) {
+    private static ResourceStatus status(Key key, StoreRow row) {
         return Json.read(row.value(), key.kind().statusType());
     }
 

@@ -7,7 +7,7 @@ import dev.covey.master.command.Done;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.chronicle.Names;
 import dev.covey.simulation.master.Master;
@@ -117,11 +117,11 @@ public final class Client {
         }
 
         private void serve(Office office, String at, String from, boolean mayPassOn) {
-            Standing standing = office.master().store().standing();
-            if (standing.isActive()) {
+            LeadershipState state = office.master().store().leadershipState();
+            if (state.isActive()) {
                 run(office, at, from);
-            } else if (mayPassOn && standing.leader().isPresent()) {
-                String leader = standing.leader().get();
+            } else if (mayPassOn && state.leader().isPresent()) {
+                String leader = state.leader().get();
                 later(() -> arrive(leader, at, false));
             } else {
                 answer(at, from, new Result.Refused(unavailable("there is no active master")));

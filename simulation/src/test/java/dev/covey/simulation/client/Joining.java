@@ -15,8 +15,8 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinSecret;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.time.NodeClock;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -38,12 +38,12 @@ final class Joining {
     /** A join string as a machine has it. */
     private record Ticket(String id, JoinSecret secret) {}
 
-    Joining(Ids ids) {
+    Joining(IdGenerator ids) {
         this.common = JoinSecret.generate(ids::secret);
     }
 
     /** Writes the join string with which machines come in that name none. */
-    void allow(Seed seed) {
+    void allow(ResourceSeeder seed) {
         if (tickets.putIfAbsent(EVERYBODY, new Ticket(EVERYBODY, common)) == null) {
             seed.create(
                     EVERYBODY,
@@ -116,6 +116,6 @@ final class Joining {
                 List.of(new NodeLink(0, name + ".example", 0)),
                 name + ".example",
                 NodePorts.at(NodePorts.DEFAULT_BASE),
-                Seed.pin(name));
+                ResourceSeeder.pin(name));
     }
 }

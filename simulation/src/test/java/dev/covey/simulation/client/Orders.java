@@ -33,8 +33,8 @@ import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.time.NodeClock;
 import java.util.List;
 import java.util.Map;
@@ -49,28 +49,28 @@ public final class Orders {
             new Seals() {
                 @Override
                 public SealedSecret seal(String row, String secret) {
-                    return Seed.sealed(secret);
+                    return ResourceSeeder.sealed(secret);
                 }
 
                 @Override
                 public String open(String row, SealedSecret sealed) {
-                    return Seed.open(sealed);
+                    return ResourceSeeder.open(sealed);
                 }
             };
 
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Joining joining;
 
     /** Takes chance from a source, for keys and the secret of joiners. */
-    public Orders(Ids ids) {
+    public Orders(IdGenerator ids) {
         this.ids = ids;
         this.joining = new Joining(ids);
     }
 
     /** Writes the join string with which machines come in. */
-    public void allowJoining(Seed seed) {
+    public void allowJoining(ResourceSeeder seed) {
         joining.allow(seed);
     }
 

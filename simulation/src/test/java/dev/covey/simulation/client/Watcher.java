@@ -4,10 +4,10 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.chronicle.Names;
 import dev.covey.simulation.time.Agenda;
@@ -48,7 +48,7 @@ public final class Watcher {
     }
 
     private void list() {
-        View view = store.view();
+        StoreView view = store.view();
         users.clear();
         new Resources(view).list(Type.USER).forEach(user -> users.add(user.id()));
         chronicle.say("watcher", "lists " + users());
@@ -59,14 +59,14 @@ public final class Watcher {
                         batch -> agenda.after(HOP, "watcher", () -> take(batch)));
     }
 
-    private void take(Batch batch) {
+    private void take(WatchBatch batch) {
         switch (batch) {
-            case Batch.Changes changes -> changes.rows().forEach(this::changed);
-            case Batch.Compacted _, Batch.CutOff _ -> {
+            case WatchBatch.Changes changes -> changes.rows().forEach(this::changed);
+            case WatchBatch.Compacted _, WatchBatch.CutOff _ -> {
                 chronicle.say("watcher", "is told to list again");
                 list();
             }
-            case Batch.Bookmark _ -> {}
+            case WatchBatch.Bookmark _ -> {}
         }
     }
 

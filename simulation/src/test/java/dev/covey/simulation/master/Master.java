@@ -13,8 +13,8 @@ import dev.covey.master.reign.ControlPlane;
 import dev.covey.master.reign.Seat;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.resource.Decoded;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.store.GroupDoor;
 import dev.covey.simulation.store.MasterStore;
 import dev.covey.simulation.time.NodeProcess;
@@ -45,14 +45,14 @@ public final class Master {
             Hardware body, MasterStore store, GroupDoor group, Jobs jobs, NodeProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
-        Decoded decoded = new Decoded();
-        this.commands = new Commands(store, time::now, body.ids(), decoded);
-        this.reader = new Reader(store, decoded, body.clock());
+        ResourceCache cache = new ResourceCache();
+        this.commands = new Commands(store, time::now, body.ids(), cache);
+        this.reader = new Reader(store, cache, body.clock());
         this.plane =
                 new ControlPlane(
                                 new Seat(
                                         body.machine(),
-                                        new Seat.Storage(store, decoded, group),
+                                        new Seat.Storage(store, cache, group),
                                         new Seat.Timing(body.clock(), time),
                                         body.ids(),
                                         secrets(),
@@ -67,7 +67,7 @@ public final class Master {
 
     private Seat.Secrets secrets() {
         return new Seat.Secrets(
-                (row, secret) -> Seed.open(secret),
+                (row, secret) -> ResourceSeeder.open(secret),
                 (node, request, keys) -> CompletableFuture.completedStage(Papers.issue(time.now())),
                 Papers::sign);
     }

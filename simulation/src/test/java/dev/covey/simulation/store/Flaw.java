@@ -1,6 +1,6 @@
 package dev.covey.simulation.store;
 
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.StoreTransaction;
 import java.util.List;
 
 /** A mistake that is planted, most in every master's writes, to see that the checks find it. */
@@ -21,8 +21,8 @@ public enum Flaw {
     TOO_EARLY;
 
     /** The transaction as it is sent. */
-    Transaction on(Transaction sound) {
-        return new Transaction(
+    StoreTransaction on(StoreTransaction sound) {
+        return new StoreTransaction(
                 this == NO_CONDITIONS ? List.of() : sound.conditions(),
                 sound.changes(),
                 this == NO_EPOCHS ? null : sound.epoch(),

@@ -6,8 +6,8 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Seat;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Store;
@@ -52,10 +52,10 @@ public final class Group {
     private final Chronicle chronicle;
     private final Reigns reigns;
     private final Running running;
-    private final Map<String, Seat> seats = new TreeMap<>();
+    private final Map<String, VotingRole> seats = new TreeMap<>();
 
     private final Set<String> witnesses = new HashSet<>();
-    private final Decoded decoded = new Decoded();
+    private final ResourceCache cache = new ResourceCache();
     private final MemoryCluster cluster;
     private final Set<String> reached;
     private Optional<String> leader = Optional.empty();
@@ -74,7 +74,7 @@ public final class Group {
         this.chronicle = in.chronicle();
         this.reigns = in.reigns();
         this.running = running;
-        members.forEach(member -> seats.put(member, Seat.VOTER));
+        members.forEach(member -> seats.put(member, VotingRole.VOTER));
         this.cluster = new MemoryCluster(members, Runnable::run);
         this.reached = new TreeSet<>(members);
     }
@@ -107,7 +107,7 @@ public final class Group {
     }
 
     /** What a member may do; empty for who is none. */
-    public Optional<Seat> seat(String name) {
+    public Optional<VotingRole> seat(String name) {
         return Optional.ofNullable(seats.get(name));
     }
 
@@ -117,7 +117,7 @@ public final class Group {
     }
 
     private boolean votes(String member) {
-        return seats.get(member) == Seat.VOTER;
+        return seats.get(member) == VotingRole.VOTER;
     }
 
     private long voters(Set<String> among) {
@@ -163,16 +163,16 @@ public final class Group {
     List<HostPort> addresses(String member) {
         String newest = Collections.max(seats.keySet(), Comparator.comparingLong(this::position));
         int port = NodePorts.at(NodePorts.DEFAULT_BASE).raft();
-        return new Resources(cluster.store(newest).view(), decoded)
+        return new Resources(cluster.store(newest).view(), cache)
                 .get(Type.NODE, member)
                 .map(node -> node.spec().peerAddresses())
                 .orElse(List.of(new HostPort(member + ".example", port)));
     }
 
     /** Seats a member again, or for the first time. */
-    public void seat(String name, Seat seat) {
-        seats.put(name, seat);
-        chronicle.say("masters", name + " is a " + seat.name().toLowerCase(Locale.ROOT));
+    public void seat(String name, VotingRole role) {
+        seats.put(name, role);
+        chronicle.say("masters", name + " is a " + role.name().toLowerCase(Locale.ROOT));
         reseated();
     }
 
@@ -340,11 +340,11 @@ public final class Group {
     /** A member goes on alone with a state once it runs; the others are members no more. */
     public void goOnAlone(String member, KeySpace state) {
         seats.clear();
-        seats.put(member, Seat.VOTER);
+        seats.put(member, VotingRole.VOTER);
         reached.retainAll(Set.of(member));
         reached.add(member);
         leader = Optional.empty();
-        cluster.goOnAlone(member, state);
+        cluster.forceRecovery(member, state);
         chronicle.say("masters", member + " goes on alone");
         review();
     }

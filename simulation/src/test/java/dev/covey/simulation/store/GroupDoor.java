@@ -2,11 +2,11 @@ package dev.covey.simulation.store;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.store.LeaderClaim;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The group as one member sees it. For one thread. */
-public final class GroupDoor implements Quorum {
+public final class GroupDoor implements QuorumMembership {
 
     private static final Duration TIME = Duration.ofMillis(50);
 
@@ -46,8 +46,8 @@ public final class GroupDoor implements Quorum {
                 changing);
     }
 
-    private Member member(String name) {
-        return new Member(
+    private QuorumMember member(String name) {
+        return new QuorumMember(
                 new PeerSpec(name, group.addresses(name)),
                 group.seat(name).orElseThrow(),
                 group.leader().equals(Optional.of(name)),
@@ -67,13 +67,13 @@ public final class GroupDoor implements Quorum {
 
     @Override
     public CompletionStage<Void> addLearner(String node) {
-        return change(Set.of(node), () -> group.seat(node, Seat.LEARNER));
+        return change(Set.of(node), () -> group.seat(node, VotingRole.LEARNER));
     }
 
     @Override
     public CompletionStage<Void> promote(Set<String> nodes) {
         return change(
-                nodes, () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, Seat.VOTER)));
+                nodes, () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
     }
 
     @Override

@@ -1,16 +1,16 @@
 package dev.covey.simulation.store;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreWatch;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.time.NodeProcess;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * The store as the process of one master sees it: everything takes a moment, and nothing comes
  * after the process has ended. For one thread.
  */
-public final class MasterStore implements Store, Leadership {
+public final class MasterStore implements Store, StoreLeadership {
 
     private static final Duration HOP = Duration.ofMillis(1);
 
@@ -42,7 +42,7 @@ public final class MasterStore implements Store, Leadership {
     private final Chronicle chronicle;
     private final Reigns reigns;
     private final List<SlowWatch> watches = new ArrayList<>();
-    private final List<Consumer<Standing>> listeners = new ArrayList<>();
+    private final List<Consumer<LeadershipState>> listeners = new ArrayList<>();
     private int opened;
     private boolean deaf;
     private boolean behind;
@@ -67,7 +67,7 @@ public final class MasterStore implements Store, Leadership {
     /** It hears again, first of all what it missed. */
     public void undeafen() {
         deaf = false;
-        listeners.forEach(listener -> process.later(HOP, () -> listener.accept(inner.standing())));
+        listeners.forEach(listener -> process.later(HOP, () -> listener.accept(inner.leadershipState())));
     }
 
     /** From now on changes wait in front of the process's watches. */
@@ -95,18 +95,18 @@ public final class MasterStore implements Store, Leadership {
     }
 
     @Override
-    public View view() {
+    public StoreView view() {
         return inner.view();
     }
 
     @Override
-    public CompletionStage<View> confirmedView() {
+    public CompletionStage<StoreView> confirmedView() {
         return atOnce ? inner.confirmedView() : slowly(inner::confirmedView);
     }
 
     @Override
-    public CompletionStage<Outcome> commit(Transaction request) {
-        CompletableFuture<Outcome> answer = new CompletableFuture<>();
+    public CompletionStage<CommitOutcome> commit(StoreTransaction request) {
+        CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
         process.later(
                 HOP,
                 () ->
@@ -116,7 +116,7 @@ public final class MasterStore implements Store, Leadership {
                 LONGEST_WRITE,
                 () ->
                         answer.complete(
-                                new Outcome.Unknown(Optional.ofNullable(request.requestId()))));
+                                new CommitOutcome.Unknown(Optional.ofNullable(request.requestId()))));
         return answer.thenApply(
                 known -> {
                     note(request, known);
@@ -124,15 +124,15 @@ public final class MasterStore implements Store, Leadership {
                 });
     }
 
-    private void note(Transaction request, Outcome outcome) {
+    private void note(StoreTransaction request, CommitOutcome outcome) {
         switch (outcome) {
-            case Outcome.Done done -> {
+            case CommitOutcome.Done done -> {
                 if (request.epoch() != null) {
                     reigns.wrote(this, request.epoch(), done.revision());
                 }
             }
-            case Outcome.Refused(StoreRefusal.Conflict _) -> {}
-            case Outcome.Refused(StoreRefusal.StaleEpoch _) ->
+            case CommitOutcome.Refused(StoreRefusal.Conflict _) -> {}
+            case CommitOutcome.Refused(StoreRefusal.StaleEpoch _) ->
                     say(
                             request,
                             "is refused: its epoch is %s, but the claim is that of %s"
@@ -141,20 +141,20 @@ public final class MasterStore implements Store, Leadership {
                                             LeaderClaim.of(view().keys())
                                                     .map(c -> c.node() + " in " + c.epoch())
                                                     .orElse("nobody")));
-            case Outcome.Refused(var refusal) -> say(request, "is refused: " + refusal);
-            case Outcome.NotLeader _ -> say(request, "is not submitted: it does not lead");
-            case Outcome.Unknown _ -> say(request, "has an unknown outcome");
+            case CommitOutcome.Refused(var refusal) -> say(request, "is refused: " + refusal);
+            case CommitOutcome.NotLeader _ -> say(request, "is not submitted: it does not lead");
+            case CommitOutcome.Unknown _ -> say(request, "has an unknown outcome");
         }
     }
 
-    private void say(Transaction request, String what) {
+    private void say(StoreTransaction request, String what) {
         chronicle.say(
                 "master " + member,
                 "the write of %s (%s) %s".formatted(request.actor(), request.reason(), what));
     }
 
     @Override
-    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
+    public StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         SlowWatch watch =
                 new SlowWatch(opened++, consumer, taker -> inner.watch(keys, after, taker));
         watches.add(watch);
@@ -162,25 +162,25 @@ public final class MasterStore implements Store, Leadership {
     }
 
     @Override
-    public Leadership leadership() {
+    public StoreLeadership leadership() {
         return this;
     }
 
     @Override
-    public Standing standing() {
-        return inner.standing();
+    public LeadershipState leadershipState() {
+        return inner.leadershipState();
     }
 
     @Override
-    public Registration onChange(Consumer<Standing> consumer) {
+    public Registration onChange(Consumer<LeadershipState> consumer) {
         listeners.add(consumer);
         return inner.onChange(
-                standing ->
+                state ->
                         process.later(
                                 HOP,
                                 () -> {
                                     if (!deaf) {
-                                        consumer.accept(standing);
+                                        consumer.accept(state);
                                     }
                                 }));
     }
@@ -217,32 +217,32 @@ public final class MasterStore implements Store, Leadership {
     }
 
     /** Delivers a moment later, in an order that does not depend on who was told first. */
-    private final class SlowWatch implements Watch {
+    private final class SlowWatch implements StoreWatch {
         private final String rank;
-        private final Consumer<Batch> consumer;
-        private final Watch inner;
+        private final Consumer<WatchBatch> consumer;
+        private final StoreWatch inner;
         private long delivered;
         private boolean lost;
         private boolean closed;
 
-        SlowWatch(int number, Consumer<Batch> consumer, Function<Consumer<Batch>, Watch> opening) {
+        SlowWatch(int number, Consumer<WatchBatch> consumer, Function<Consumer<WatchBatch>, StoreWatch> opening) {
             this.rank = " watch %06d".formatted(number);
             this.consumer = consumer;
             this.inner = opening.apply(this::take);
         }
 
-        void take(Batch batch) {
+        void take(WatchBatch batch) {
             if (behind) {
                 lost = true;
                 return;
             }
-            if (batch instanceof Batch.Changes changes) {
+            if (batch instanceof WatchBatch.Changes changes) {
                 delivered = changes.revision();
             }
             process.later(HOP, rank, () -> give(batch));
         }
 
-        private void give(Batch batch) {
+        private void give(WatchBatch batch) {
             if (!closed) {
                 consumer.accept(batch);
             }
@@ -250,7 +250,7 @@ public final class MasterStore implements Store, Leadership {
 
         void cutOff() {
             if (lost) {
-                Batch last = new Batch.CutOff(delivered);
+                WatchBatch last = new WatchBatch.CutOff(delivered);
                 process.later(
                         HOP,
                         rank,

@@ -4,7 +4,7 @@ import dev.covey.model.json.EnumNames;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.Simulation;
 import dev.covey.simulation.client.Words;
 import dev.covey.simulation.time.NodeClock;
@@ -132,7 +132,7 @@ public final class Story {
     }
 
     private void inbound(Words line) {
-        Seed seed = simulation().seed();
+        ResourceSeeder seed = simulation().seed();
         String name = line.at(1);
         seed.create(
                 name,
@@ -143,7 +143,7 @@ public final class Story {
                         443,
                         "www.example.com",
                         false,
-                        Seed.sealed("k".repeat(43)),
+                        ResourceSeeder.sealed("k".repeat(43)),
                         "k".repeat(43),
                         List.of("ab"),
                         List.of()));
@@ -154,8 +154,8 @@ public final class Story {
         Optional<Instant> expiry =
                 line.after("expires").map(after -> NodeClock.BEGINNING.plus(Words.duration(after)));
         String[] routes = line.after("route").stream().toArray(String[]::new);
-        Seed seed = simulation().seed();
-        seed.create(line.at(1), Seed.userSpec(++users, limit, expiry, routes));
+        ResourceSeeder seed = simulation().seed();
+        seed.create(line.at(1), ResourceSeeder.userSpec(++users, limit, expiry, routes));
         seed.commit(simulation().draft().put("x/number/user", Json.utf8(Long.toString(users))));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.simulation.time;
 
 import dev.covey.master.reign.Drive;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class NodeProcess implements Drive {
     }
 
     @Override
-    public Driven start(String machine, Loop.Step step) {
+    public Driven start(String machine, StepLoop.Step step) {
         Stepper stepper = new Stepper(step);
         stepper.wake();
         return stepper;
@@ -103,11 +103,11 @@ public final class NodeProcess implements Drive {
     }
 
     private final class Stepper implements Driven {
-        private final Loop.Step step;
+        private final StepLoop.Step step;
         private long due = Long.MAX_VALUE;
         private boolean closed;
 
-        Stepper(Loop.Step step) {
+        Stepper(StepLoop.Step step) {
             this.step = step;
         }
 

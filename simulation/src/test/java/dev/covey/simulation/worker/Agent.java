@@ -26,7 +26,7 @@ import dev.covey.master.reign.Drive;
 import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.task.Loop;
+import dev.covey.runtime.task.StepLoop;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.time.NodeProcess;
 import dev.covey.wire.client.Dialer;
@@ -162,7 +162,7 @@ public final class Agent {
         return new MasterBook(body.disk().shelf("masters"), body.papers(), own);
     }
 
-    private Loop.Step watched(Loop.Step step) {
+    private StepLoop.Step watched(StepLoop.Step step) {
         return nanos -> {
             Duration pause = step.step(nanos);
             watch();

@@ -4,7 +4,7 @@ import dev.covey.agent.instance.Engine;
 import dev.covey.agent.instance.ImageSupply;
 import dev.covey.agent.leash.Leash;
 import dev.covey.model.Kind;
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.chronicle.Names;
 import dev.covey.simulation.time.Agenda;
@@ -44,7 +44,7 @@ public final class Dock implements Engine, ImageSupply, Leash {
 
     /** Just before it must have happened. */
     private static final Duration GRACE =
-            SingletonTimes.DEAD.minus(SingletonTimes.STOPPED).minusMillis(1);
+            SingletonTimeouts.DEAD.minus(SingletonTimeouts.STOPPED).minusMillis(1);
 
     private final String machine;
     private final Agenda agenda;

@@ -4,7 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.process.DetachedCommand;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -160,7 +160,7 @@ public final class EtcdProcess {
             if (i == polls) {
                 process.destroyForcibly();
             }
-            Tasks.pause(STOP_POLL);
+            TaskRunner.pause(STOP_POLL);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.store.peer;
 
 import dev.covey.model.HostPort;
-import dev.covey.runtime.task.Loop;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.proto.MemberStatus;
 import java.io.EOFException;
@@ -40,10 +40,10 @@ final class PeerLink implements AutoCloseable {
 
     private final String node;
     private final PeerNetwork network;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final ServerSocketChannel socket;
-    private final Loop poller;
+    private final StepLoop poller;
 
     private final Set<Tunnel> tunnels = ConcurrentHashMap.newKeySet();
     private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
@@ -63,7 +63,7 @@ final class PeerLink implements AutoCloseable {
             String node,
             PeerNetwork network,
             UnixDomainSocketAddress local,
-            Tasks tasks,
+            TaskRunner tasks,
             Clock clock)
             throws IOException {
         this.node = node;
@@ -78,7 +78,7 @@ final class PeerLink implements AutoCloseable {
             socket.close();
             throw e;
         }
-        poller = new Loop("peer-" + node, _ -> poll(), clock);
+        poller = new StepLoop("peer-" + node, _ -> poll(), clock);
         poller.start();
         tasks.executeHeavy(this::acceptFromEtcd);
     }
@@ -204,7 +204,7 @@ final class PeerLink implements AutoCloseable {
                 openTunnel(socket.accept());
             } catch (IOException e) {
                 LOG.debug("no tunnel to {}: {}", node, e.toString());
-                Tasks.pause(POLL);
+                TaskRunner.pause(POLL);
             }
         }
     }

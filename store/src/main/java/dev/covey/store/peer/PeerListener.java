@@ -3,7 +3,7 @@ package dev.covey.store.peer;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.net.ConnectionLimiter;
 import dev.covey.runtime.net.RateLimiter;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,9 +29,9 @@ final class PeerListener implements Closeable {
     private final ConnectionLimiter handshakes = new ConnectionLimiter(128, 32);
     private final RateLimiter rate;
     private final ServerSocket server;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
 
-    PeerListener(HostPort address, Tasks tasks, Clock clock) throws IOException {
+    PeerListener(HostPort address, TaskRunner tasks, Clock clock) throws IOException {
         this.tasks = tasks;
         this.rate = RateLimiter.forConnections(clock);
         this.server = new ServerSocket(address.port(), 128, InetAddress.getByName(address.host()));
@@ -63,13 +63,13 @@ final class PeerListener implements Closeable {
                                                     tasks.executeHeavy(
                                                             () -> handler.accept(peer))));
         } catch (IOException e) {
-            Tasks.pause(ACCEPT_RETRY);
+            TaskRunner.pause(ACCEPT_RETRY);
         }
     }
 
     private Optional<PeerConnection> authenticate(
             Socket socket, ConnectionLimiter.Permit permit, SSLContext tls) {
-        Tasks.Cancel deadline =
+        TaskRunner.Cancel deadline =
                 tasks.after(
                         PeerConnection.HANDSHAKE_TIMEOUT,
                         () -> PeerConnection.closeQuietly(socket));

@@ -3,7 +3,7 @@ package dev.covey.store.peer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.net.SocketDirectory;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.proto.MemberStatus;
@@ -51,7 +51,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final SocketDirectory sockets;
     private final Runnable onPeerDown;
     private final Clock clock;
-    private final Tasks tasks = new Tasks("peers");
+    private final TaskRunner tasks = new TaskRunner("peers");
     private final Map<String, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
     private final Set<PeerConnection> inbound = ConcurrentHashMap.newKeySet();

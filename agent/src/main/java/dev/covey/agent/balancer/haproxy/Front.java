@@ -2,7 +2,7 @@ package dev.covey.agent.balancer.haproxy;
 
 import dev.covey.agent.balancer.ProxyException;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberItem;
@@ -81,7 +81,7 @@ final class Front implements AutoCloseable {
                 i < FIRST_CHECKS.dividedBy(POLL)
                         && !api.servers().values().stream().allMatch(RuntimeApi.Server::isUp);
                 i++) {
-            Tasks.pause(POLL);
+            TaskRunner.pause(POLL);
         }
     }
 

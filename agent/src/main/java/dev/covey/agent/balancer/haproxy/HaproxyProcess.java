@@ -4,7 +4,7 @@ import dev.covey.agent.balancer.ProxyException;
 import dev.covey.agent.process.Daemon;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
@@ -96,7 +96,7 @@ final class HaproxyProcess {
                 started.destroyForcibly();
                 throw new ProxyException("HAProxy does not start. " + startFailure());
             }
-            Tasks.pause(START_POLL);
+            TaskRunner.pause(START_POLL);
         }
     }
 

@@ -6,7 +6,7 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.xray.v1.Core;
 import dev.covey.agent.driver.xray.v1.TypedMessage;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -29,10 +29,10 @@ final class ConfigCompiler {
             Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
 
     private final Path binary;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final String listen;
 
-    ConfigCompiler(Path binary, Tasks tasks) {
+    ConfigCompiler(Path binary, TaskRunner tasks) {
         this.binary = binary;
         this.tasks = tasks;
         // "::" takes IPv4 too, but cannot be bound where IPv6 is switched off.
@@ -83,7 +83,7 @@ final class ConfigCompiler {
                                 "stdin:")
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
-        Tasks.Cancel timeout = tasks.after(TIMEOUT, process::destroyForcibly);
+        TaskRunner.Cancel timeout = tasks.after(TIMEOUT, process::destroyForcibly);
         try (OutputStream in = process.getOutputStream()) {
             in.write(json);
         }

@@ -4,7 +4,7 @@ import dev.covey.agent.driver.DriverException;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ final class CoreProcess {
 
     private final Path binary;
     private final CoreHome home;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * A running core.
@@ -44,7 +44,7 @@ final class CoreProcess {
             List<String> staleSettings,
             boolean staleProgram) {}
 
-    CoreProcess(Path binary, CoreHome home, Ids ids) {
+    CoreProcess(Path binary, CoreHome home, IdGenerator ids) {
         this.binary = binary;
         this.home = home;
         this.ids = ids;

@@ -5,7 +5,7 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.HostPort;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,11 +20,11 @@ import java.util.TreeMap;
 final class CoreRouter {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Map<String, Inbound> inbounds = new TreeMap<>();
     private List<Map<String, Object>> applied = List.of();
 
-    CoreRouter(ConfigCompiler compiler, EgressFilter filter, Ids ids) {
+    CoreRouter(ConfigCompiler compiler, EgressFilter filter, IdGenerator ids) {
         this.compiler = compiler;
         this.filter = filter;
         this.ids = ids;

@@ -4,7 +4,7 @@ import dev.covey.agent.host.Flow;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +87,7 @@ final class EventSocket implements AutoCloseable {
                 }
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection", e);
-                Tasks.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
+                TaskRunner.pause(AFTER_FAILURE); // avoids spinning when file descriptors run out
             }
         }
     }

@@ -2,7 +2,7 @@ package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.driver.DriverException;
 import dev.covey.agent.driver.VpnDriver;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -30,7 +30,7 @@ final class Supervisor {
 
     private final CoreProcess processes;
     private final CoreHome home;
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final EventLoopGroup group;
 
@@ -48,7 +48,7 @@ final class Supervisor {
         }
     }
 
-    Supervisor(CoreProcess processes, CoreHome home, Tasks tasks, Clock clock) {
+    Supervisor(CoreProcess processes, CoreHome home, TaskRunner tasks, Clock clock) {
         this.processes = processes;
         this.home = home;
         this.tasks = tasks;
@@ -174,7 +174,7 @@ final class Supervisor {
                     || Thread.currentThread().isInterrupted()) {
                 throw new DriverException("The VPN core did not become ready in time.");
             }
-            Tasks.pause(POLL);
+            TaskRunner.pause(POLL);
         }
     }
 }

@@ -8,8 +8,8 @@ import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.host.Flow;
 import dev.covey.agent.process.Daemon;
 import dev.covey.model.HostAlert;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,8 +48,8 @@ public final class XrayDriver implements VpnDriver {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
     private final CoreRouter router;
-    private final List<Tasks.Cancel> timers;
-    private final Tasks tasks;
+    private final List<TaskRunner.Cancel> timers;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final Supervisor supervisor;
     private final Connections connections = new Connections();
@@ -68,7 +68,7 @@ public final class XrayDriver implements VpnDriver {
     private int failedReadings;
 
     /** Creates a driver. The core does not start until {@link #ensure}. */
-    public XrayDriver(XraySettings settings, Clock clock, Ids ids, Tasks tasks) {
+    public XrayDriver(XraySettings settings, Clock clock, IdGenerator ids, TaskRunner tasks) {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
         this.compiler = new ConfigCompiler(settings.binary(), tasks);
@@ -363,7 +363,7 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void stop(Core end) {
-        timers.forEach(Tasks.Cancel::cancel);
+        timers.forEach(TaskRunner.Cancel::cancel);
         supervisor.stop(end);
         if (end == Core.ENDS) {
             filter.remove();

@@ -11,7 +11,7 @@ import com.github.dockerjava.api.model.StreamType;
 import dev.covey.agent.instance.Console;
 import dev.covey.agent.instance.EngineException;
 import dev.covey.agent.instance.LogArchive;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.RunCommand;
@@ -25,7 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
-record DockerConsole(DockerAccess access, LogArchive logs, Tasks tasks) implements Console {
+record DockerConsole(DockerAccess access, LogArchive logs, TaskRunner tasks) implements Console {
 
     private static final long LOOK_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;

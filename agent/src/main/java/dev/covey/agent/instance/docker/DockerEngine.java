@@ -20,7 +20,7 @@ import dev.covey.agent.instance.EngineException;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.Names;
 import dev.covey.agent.network.Programs;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.ByteArrayInputStream;
@@ -94,7 +94,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     /**
      * Returns the log, command and image operations for these containers, which use {@code tasks}.
      */
-    public Console console(Tasks tasks) {
+    public Console console(TaskRunner tasks) {
         return new DockerConsole(access, logs, tasks);
     }
 

@@ -2,7 +2,7 @@ package dev.covey.agent.instance.docker;
 
 import dev.covey.agent.instance.EngineException;
 import dev.covey.runtime.process.DetachedCommand;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
@@ -122,7 +122,7 @@ final class EngineSocket {
                     throw new EngineException(
                             "The Podman service failed to start. See " + log + " and the journal.");
                 }
-                Tasks.pause(LOOK);
+                TaskRunner.pause(LOOK);
             }
             return uri(own);
         } catch (IOException e) {

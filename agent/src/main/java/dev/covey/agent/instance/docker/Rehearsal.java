@@ -3,7 +3,7 @@ package dev.covey.agent.instance.docker;
 import dev.covey.agent.instance.EngineException;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.agent.network.Names;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -41,7 +41,7 @@ public final class Rehearsal {
      * @param socket where the stub listens
      * @return the number of containers: 1, or 0 after a harmless failure
      */
-    public static int run(Path socket, Names names, Tasks tasks, Clock clock) {
+    public static int run(Path socket, Names names, TaskRunner tasks, Clock clock) {
         Map<String, String> environment = Map.of(EngineSocket.VARIABLE, "unix://" + socket);
         LogArchive unused = new LogArchive(socket.resolveSibling("logs"), clock);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

@@ -10,7 +10,7 @@ import dev.covey.agent.balancer.Balancing;
 import dev.covey.agent.desired.Desired;
 import dev.covey.agent.process.Daemon;
 import dev.covey.agent.report.Report;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberStatus;
@@ -275,7 +275,7 @@ X-Real-IP: evil\r
                 while (!finished && !answer.contains("connection: close")) {
                     answer = post(socket, "/", headers);
                     assertThat(answer).startsWith(OK);
-                    Tasks.pause(Duration.ofMillis(10));
+                    TaskRunner.pause(Duration.ofMillis(10));
                 }
             }
         }

@@ -11,8 +11,8 @@ import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.HostPort;
 import dev.covey.pki.join.CidrBlock;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.Socket;
@@ -36,7 +36,7 @@ abstract class CoreLab {
 
     @TempDir Path directory;
 
-    final Tasks tasks = new Tasks("test");
+    final TaskRunner tasks = new TaskRunner("test");
     final Path xray = RealCore.xray();
     RealityKeys keys = new RealityKeys("", "");
     Lab lab = Lab.NONE;
@@ -70,7 +70,7 @@ abstract class CoreLab {
 
     VpnDriver driver() {
         XraySettings settings = new XraySettings(xray, directory.resolve("core"));
-        return new XrayDriver(settings, Clock.system(), Ids.secure(), tasks);
+        return new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
     }
 
     Inbound inbound(String id, int port) {

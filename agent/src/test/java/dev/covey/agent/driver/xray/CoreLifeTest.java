@@ -9,7 +9,7 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.Reading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -131,7 +131,7 @@ final class CoreLifeTest extends CoreLab {
                 new XrayDriver(
                         new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
                         Clock.system(),
-                        Ids.secure(),
+                        IdGenerator.secure(),
                         tasks);
         assertThatThrownBy(bare::ensure).hasMessageContaining("Install");
         assertThat(bare.read()).isEmpty();

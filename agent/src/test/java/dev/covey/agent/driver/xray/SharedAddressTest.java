@@ -9,8 +9,8 @@ import dev.covey.agent.driver.Inbound;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,9 +36,9 @@ final class SharedAddressTest {
     void ofTwoMachinesBehindOneAddressOneIsCutAndTheOthersDownloadGoesOn() throws Exception {
         Path xray = RealCore.xray();
         RealityKeys keys = RealityKeys.make();
-        Tasks tasks = new Tasks("test");
+        TaskRunner tasks = new TaskRunner("test");
         XraySettings settings = new XraySettings(xray, directory.resolve("core"));
-        VpnDriver driver = new XrayDriver(settings, Clock.system(), Ids.secure(), tasks);
+        VpnDriver driver = new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
         try (NatLab lab = new NatLab();
                 TlsSite site = new TlsSite(directory)) {
             HttpServer source = endless();
@@ -128,7 +128,7 @@ final class SharedAddressTest {
                     try (OutputStream out = exchange.getResponseBody()) {
                         while (!Thread.currentThread().isInterrupted()) {
                             out.write(piece);
-                            Tasks.pause(Duration.ofMillis(10));
+                            TaskRunner.pause(Duration.ofMillis(10));
                         }
                     } catch (IOException e) {
                         // The reader is gone.

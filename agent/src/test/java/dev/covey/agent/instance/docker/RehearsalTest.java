@@ -3,7 +3,7 @@ package dev.covey.agent.instance.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.network.Names;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ final class RehearsalTest {
 
     private int rehearsed(Path socket) {
         Names names = new Names("n", directory.resolve("names"));
-        try (Tasks tasks = new Tasks("test")) {
+        try (TaskRunner tasks = new TaskRunner("test")) {
             return Rehearsal.run(socket, names, tasks, Clock.system());
         }
     }

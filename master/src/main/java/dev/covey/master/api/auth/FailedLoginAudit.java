@@ -1,13 +1,13 @@
 package dev.covey.master.api.auth;
 
 import dev.covey.model.AuditSpec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +35,7 @@ public final class FailedLoginAudit {
 
     private final Store store;
     private final InstantSource time;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Map<String, Sum> byActor = new LinkedHashMap<>();
     private Instant minute = Instant.EPOCH;
 
@@ -45,7 +45,7 @@ public final class FailedLoginAudit {
     }
 
     /** Creates an audit that writes to the store and uses cluster time. */
-    public FailedLoginAudit(Store store, InstantSource time, Ids ids) {
+    public FailedLoginAudit(Store store, InstantSource time, IdGenerator ids) {
         this.store = store;
         this.time = time;
         this.ids = ids;
@@ -71,8 +71,8 @@ public final class FailedLoginAudit {
     }
 
     /** Starts to write the sums of finished minutes. Cancelling writes the rest. */
-    public Tasks.Cancel start(Tasks tasks) {
-        Tasks.Cancel timer = tasks.every(Duration.ofSeconds(1), this::flushIfDue);
+    public TaskRunner.Cancel start(TaskRunner tasks) {
+        TaskRunner.Cancel timer = tasks.every(Duration.ofSeconds(1), this::flushIfDue);
         return () -> {
             timer.cancel();
             flush();
@@ -90,15 +90,15 @@ public final class FailedLoginAudit {
             return;
         }
         Instant now = time.instant();
-        Draft draft = new Draft(store.view());
+        TransactionBuilder builder = new TransactionBuilder(store.view());
         byActor.forEach(
                 (actor, sum) -> {
                     AuditSpec line = new AuditSpec(actor, ACTION, "", detail(sum));
                     LOG.warn("{}: {}", actor, line.detail());
-                    draft.audit(Ordered.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
+                    builder.audit(TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
                 });
         byActor.clear();
-        var _ = store.commit(Transaction.of(draft.conditions(), draft.changes(), "api", ACTION));
+        var _ = store.commit(StoreTransaction.of(builder.conditions(), builder.changes(), "api", ACTION));
     }
 
     private String detail(Sum sum) {

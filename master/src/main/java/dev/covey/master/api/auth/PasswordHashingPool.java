@@ -3,7 +3,7 @@ package dev.covey.master.api.auth;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.net.ClientNetwork;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +80,7 @@ public final class PasswordHashingPool {
             FutureTask<?> task = job.get().task();
             task.run();
             if (task.state() == Future.State.FAILED) {
-                Tasks.pause(PAUSE_AFTER_FAILURE);
+                TaskRunner.pause(PAUSE_AFTER_FAILURE);
             }
         }
     }

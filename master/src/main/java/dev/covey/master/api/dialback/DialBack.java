@@ -3,8 +3,8 @@ package dev.covey.master.api.dialback;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.DialProof;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,8 +30,8 @@ public final class DialBack {
     private static final Duration LONGEST = Duration.ofSeconds(5);
     private static final int MOST_AT_ONCE = 8;
 
-    private final Tasks tasks;
-    private final Ids ids;
+    private final TaskRunner tasks;
+    private final IdGenerator ids;
     private final Clock clock;
     private final Quota quota;
     private final Semaphore turns = new Semaphore(MOST_AT_ONCE);
@@ -40,7 +40,7 @@ public final class DialBack {
     public record Finding(Aim aim, Reached reached) {}
 
     /** Creates a prober that dials on background tasks. */
-    public DialBack(Tasks tasks, Ids ids, Clock clock) {
+    public DialBack(TaskRunner tasks, IdGenerator ids, Clock clock) {
         this.tasks = tasks;
         this.ids = ids;
         this.clock = clock;

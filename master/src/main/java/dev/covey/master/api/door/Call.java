@@ -6,7 +6,7 @@ import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.RequestBinder;
 import dev.covey.master.command.Asked;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record Call(
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
 
     /** The id that the caller chose, or a new one. */
-    static String requestId(Request request, Ids ids) {
+    static String requestId(Request request, IdGenerator ids) {
         String id = request.header(REQUEST_ID).orElseGet(ids::id);
         if (!ID.matcher(id).matches()) {
             throw Refusals.malformed(

@@ -11,8 +11,8 @@ import dev.covey.master.api.http.RouteTable;
 import dev.covey.master.api.read.Reader;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Door implements Function<Request, Response> {
     private final Authenticator authenticator;
     private final Reader reader;
     private final Elsewhere elsewhere;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * Handlers for requests that no local endpoint answers.
@@ -44,7 +44,7 @@ public final class Door implements Function<Request, Response> {
      * @param pages serves paths without an endpoint
      */
     public record Elsewhere(
-            Leadership leadership,
+            StoreLeadership leadership,
             Forwarder forwarder,
             Abroad abroad,
             Function<Request, Response> pages) {}
@@ -55,7 +55,7 @@ public final class Door implements Function<Request, Response> {
             Authenticator authenticator,
             Reader reader,
             Elsewhere elsewhere,
-            Ids ids) {
+            IdGenerator ids) {
         this.routes = new RouteTable<>();
         endpoints.forEach(endpoint -> routes.add(endpoint.route(), endpoint));
         this.authenticator = authenticator;
@@ -108,7 +108,7 @@ public final class Door implements Function<Request, Response> {
         boolean forwarded = Forwarded.is(call.request());
         Supplier<Optional<Response>> attempt =
                 () -> {
-                    if (elsewhere.leadership().standing().isActive()) {
+                    if (elsewhere.leadership().leadershipState().isActive()) {
                         return Optional.of(endpoint.handler().handle(call));
                     }
                     return forwarded ? Optional.empty() : elsewhere.forwarder().forward(call);

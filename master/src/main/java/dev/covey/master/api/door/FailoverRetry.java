@@ -4,9 +4,9 @@ import dev.covey.master.api.http.Problems;
 import dev.covey.master.api.http.Response;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Standing;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * Holds a write while the active master changes, so that a client sees a pause and no error.
  * Thread-safe; blocks.
  */
-record FailoverRetry(Leadership leadership, Clock clock) {
+record FailoverRetry(StoreLeadership leadership, Clock clock) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -28,7 +28,7 @@ record FailoverRetry(Leadership leadership, Clock clock) {
      * replaces the unknown outcome: a refusal may be the effect of the first attempt.
      */
     Optional<Response> run(boolean repeatable, Supplier<Optional<Response>> attempt) {
-        boolean forwards = !leadership.standing().isActive();
+        boolean forwards = !leadership.leadershipState().isActive();
         try {
             return untilAvailable(attempt);
         } catch (ProblemException unknown) {
@@ -46,15 +46,15 @@ record FailoverRetry(Leadership leadership, Clock clock) {
     private Optional<Response> untilAvailable(Supplier<Optional<Response>> attempt) {
         long since = clock.nanos();
         while (true) {
-            Standing before = leadership.standing();
+            LeadershipState before = leadership.leadershipState();
             Optional<Response> answer = answer(attempt);
             if (answer.filter(response -> response.status() != UNAVAILABLE).isPresent()
                     || clock.since(since).compareTo(TIMEOUT) > 0
                     || Thread.currentThread().isInterrupted()) {
                 return answer;
             }
-            Tasks.pause(PAUSE);
-            if (answer.isPresent() && leadership.standing().equals(before)) {
+            TaskRunner.pause(PAUSE);
+            if (answer.isPresent() && leadership.leadershipState().equals(before)) {
                 return answer;
             }
         }

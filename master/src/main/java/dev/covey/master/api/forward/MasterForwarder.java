@@ -13,7 +13,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.store.StoreLeadership;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -78,7 +78,7 @@ public final class MasterForwarder implements Forwarder {
                     "Covey-Stale-Seconds");
 
     private final Reader reader;
-    private final Leadership leadership;
+    private final StoreLeadership leadership;
     private final String self;
     private final Ways ways;
     private final Supplier<HttpClient> newClient;
@@ -101,7 +101,7 @@ public final class MasterForwarder implements Forwarder {
      */
     public MasterForwarder(
             Reader reader,
-            Leadership leadership,
+            StoreLeadership leadership,
             String self,
             Ways ways,
             SSLContext tls,
@@ -126,7 +126,7 @@ public final class MasterForwarder implements Forwarder {
     public Optional<Response> forward(Call call) {
         Optional<HostPort> active = active();
         if (active.isEmpty()) {
-            LOG.debug("no active master is known: {}", leadership.standing());
+            LOG.debug("no active master is known: {}", leadership.leadershipState());
             return Optional.empty();
         }
         try {
@@ -154,14 +154,14 @@ public final class MasterForwarder implements Forwarder {
 
     /** Gives up on a master that was replaced meanwhile: it may be frozen or cut off. */
     private Response send(HttpRequest request) throws IOException, InterruptedException {
-        Optional<String> asked = leadership.standing().leader();
+        Optional<String> asked = leadership.leadershipState().leader();
         var response = client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
         try {
             for (int late = 0; late < POLLS_AFTER_REPLACEMENT; ) {
                 try {
                     return answer(response.get(POLL.toMillis(), TimeUnit.MILLISECONDS));
                 } catch (TimeoutException e) {
-                    Optional<String> active = leadership.standing().leader();
+                    Optional<String> active = leadership.leadershipState().leader();
                     late += active.isPresent() && !active.equals(asked) ? 1 : 0;
                 }
             }
@@ -191,7 +191,7 @@ public final class MasterForwarder implements Forwarder {
 
     private Optional<HostPort> active() {
         return leadership
-                .standing()
+                .leadershipState()
                 .leader()
                 .filter(leader -> !leader.equals(self))
                 .flatMap(leader -> reader.local().get(Type.NODE, leader))

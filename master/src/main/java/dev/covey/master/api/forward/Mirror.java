@@ -15,9 +15,9 @@ import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -39,13 +39,13 @@ public final class Mirror {
     private static final int MOST_FAILURES = 5;
 
     private final Forwarder forwarder;
-    private final Leadership leadership;
+    private final StoreLeadership leadership;
     private final Telemetry telemetry;
-    private final Ids ids;
+    private final IdGenerator ids;
     private int failures;
 
     /** Creates a mirror that polls through the given forwarder. */
-    public Mirror(Forwarder forwarder, Leadership leadership, Telemetry telemetry, Ids ids) {
+    public Mirror(Forwarder forwarder, StoreLeadership leadership, Telemetry telemetry, IdGenerator ids) {
         this.forwarder = forwarder;
         this.leadership = leadership;
         this.telemetry = telemetry;
@@ -53,16 +53,16 @@ public final class Mirror {
     }
 
     /** Starts polling. */
-    public Tasks.Cancel start(Tasks tasks) {
+    public TaskRunner.Cancel start(TaskRunner tasks) {
         return tasks.every(SECOND, this::look);
     }
 
     private void look() {
-        if (leadership.standing().isActive()) {
+        if (leadership.leadershipState().isActive()) {
             return;
         }
         Optional<List<NodeFigures>> figures = ask();
-        if (leadership.standing().isActive()) {
+        if (leadership.leadershipState().isActive()) {
             return;
         }
         failures = figures.isPresent() ? 0 : failures + 1;

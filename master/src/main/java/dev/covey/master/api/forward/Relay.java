@@ -1,6 +1,6 @@
 package dev.covey.master.api.forward;
 
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,17 +18,17 @@ public final class Relay {
     private static final int CHUNK = 16 * 1024;
     private static final int LARGEST_EVENT = 4 << 20;
 
-    private final Tasks tasks;
+    private final TaskRunner tasks;
     private final Clock clock;
     private final Duration silence;
 
     /** Creates a relay with the default idle timeout. */
-    public Relay(Tasks tasks, Clock clock) {
+    public Relay(TaskRunner tasks, Clock clock) {
         this(tasks, clock, SILENCE);
     }
 
     /** Creates a relay with the given idle timeout. */
-    Relay(Tasks tasks, Clock clock, Duration silence) {
+    Relay(TaskRunner tasks, Clock clock, Duration silence) {
         this.tasks = tasks;
         this.clock = clock;
         this.silence = silence;
@@ -36,7 +36,7 @@ public final class Relay {
 
     void copy(InputStream events, OutputStream out) throws IOException {
         AtomicLong heard = new AtomicLong(clock.nanos());
-        Tasks.Cancel watch =
+        TaskRunner.Cancel watch =
                 tasks.every(
                         silence.dividedBy(4),
                         () -> {

@@ -14,7 +14,7 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,14 +56,14 @@ final class Affected {
     }
 
     /** Returns the keys of the resources affected by the changes. */
-    Set<Key> by(Collection<RowChange> changes, Resources now) {
+    Set<Key> by(Collection<RowChange> changes, Resources resources) {
         Set<Key> keys = new LinkedHashSet<>();
         for (RowChange change : changes) {
             resource(change.key())
                     .ifPresent(
                             key -> {
                                 add(keys, key, change);
-                                addNaming(keys, key, change, now);
+                                addNaming(keys, key, change, resources);
                             });
             if (wanted.contains(Kind.USER)) {
                 counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
@@ -104,7 +104,7 @@ final class Affected {
     }
 
     /** Inbounds show the names of their node and route, users those of their routes. */
-    private void addNaming(Set<Key> keys, Key key, RowChange change, Resources now) {
+    private void addNaming(Set<Key> keys, Key key, RowChange change, Resources resources) {
         boolean named = key.kind() == Kind.NODE || key.kind() == Kind.ROUTE;
         if (!named
                 || !change.key().startsWith("r/")
@@ -112,18 +112,18 @@ final class Affected {
             return;
         }
         if (wanted.contains(Kind.INBOUND)) {
-            now.list(Type.INBOUND).stream()
+            resources.list(Type.INBOUND).stream()
                     .filter(i -> Set.of(i.spec().node(), i.spec().route()).contains(key.id()))
                     .forEach(i -> keys.add(i.key()));
         }
         if (wanted.contains(Kind.USER)) {
-            now.list(Type.USER).stream()
+            resources.list(Type.USER).stream()
                     .filter(u -> u.spec().routes().contains(key.id()))
                     .forEach(u -> keys.add(u.key()));
         }
     }
 
-    private static String name(Kind kind, Optional<Row> row) {
+    private static String name(Kind kind, Optional<StoreRow> row) {
         return row.map(r -> resource(kind, r).name()).orElse("");
     }
 
@@ -133,21 +133,21 @@ final class Affected {
                 : Optional.empty();
     }
 
-    private static Optional<Key> route(Row row) {
+    private static Optional<Key> route(StoreRow row) {
         String route = ((InboundSpec) spec(Kind.INBOUND, row)).route();
         return route.isEmpty() ? Optional.empty() : Optional.of(new Key(Kind.ROUTE, route));
     }
 
     /** Returns the key of the cluster that a domain routes to. */
-    private static Key elastic(Row row) {
+    private static Key elastic(StoreRow row) {
         return new Key(Kind.CLUSTER, ((DomainSpec) spec(Kind.DOMAIN, row)).cluster());
     }
 
-    private static Object spec(Kind kind, Row row) {
+    private static Object spec(Kind kind, StoreRow row) {
         return resource(kind, row).spec();
     }
 
-    private static Resource<ResourceSpec, ResourceStatus> resource(Kind kind, Row row) {
+    private static Resource<ResourceSpec, ResourceStatus> resource(Kind kind, StoreRow row) {
         return RowCodec.read(kind, row.value(), row.modRevision(), Optional.empty());
     }
 

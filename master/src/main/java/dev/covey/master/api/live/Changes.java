@@ -2,10 +2,10 @@ package dev.covey.master.api.live;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.StoreWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class Changes implements AutoCloseable {
     private record Piece(long revision, List<RowChange> rows) {}
 
     private final BlockingQueue<Piece> pieces = new ArrayBlockingQueue<>(ROOM);
-    private final Watch watch;
+    private final StoreWatch watch;
     private volatile boolean broken;
     private long seen;
 
@@ -46,15 +46,15 @@ final class Changes implements AutoCloseable {
         this.watch = store.watch(WATCHED, after, this::delivered);
     }
 
-    private void delivered(Batch batch) {
+    private void delivered(WatchBatch batch) {
         switch (batch) {
-            case Batch.Changes changes -> {
+            case WatchBatch.Changes changes -> {
                 if (!pieces.offer(new Piece(changes.revision(), changes.rows()))) {
                     broken = true;
                 }
             }
-            case Batch.Bookmark _ -> {}
-            case Batch.CutOff _, Batch.Compacted _ -> broken = true;
+            case WatchBatch.Bookmark _ -> {}
+            case WatchBatch.CutOff _, WatchBatch.Compacted _ -> broken = true;
         }
     }
 

@@ -15,7 +15,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
@@ -55,7 +55,7 @@ final class Stream {
         static Roles of(QuorumView group) {
             return new Roles(
                     group.leader(),
-                    group.voters().stream().map(Member::node).toList(),
+                    group.voters().stream().map(QuorumMember::node).toList(),
                     new QuorumState(group, true).silentVoters());
         }
     }
@@ -136,10 +136,10 @@ final class Stream {
     }
 
     private void changed(Changes.Taken taken, Affected affected) throws IOException {
-        Resources now = reader.local();
-        ViewContext views = new ViewContext(now, live);
-        for (Key key : affected.by(taken.rows(), now)) {
-            Optional<? extends Resource<?, ?>> resource = Kinds.one(now, key);
+        Resources current = reader.local();
+        ViewContext views = new ViewContext(current, live);
+        for (Key key : affected.by(taken.rows(), current)) {
+            Optional<? extends Resource<?, ?>> resource = Kinds.one(current, key);
             if (resource.isPresent()) {
                 sse.send(name(key.kind(), "put"), taken.revision(), views.of(resource.get()));
             } else {

@@ -4,10 +4,10 @@ import dev.covey.master.api.http.Refusals;
 import dev.covey.master.api.http.Request;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class Reader {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final Store store;
-    private final Decoded decoded;
+    private final ResourceCache cache;
     private final Clock clock;
     private final AtomicLong confirmed;
     private final AtomicLong failed;
@@ -37,11 +37,11 @@ public final class Reader {
     /**
      * Creates a reader.
      *
-     * @param decoded the cache shared by all readers of this store
+     * @param cache the cache shared by all readers of this store
      */
-    public Reader(Store store, Decoded decoded, Clock clock) {
+    public Reader(Store store, ResourceCache cache, Clock clock) {
         this.store = store;
-        this.decoded = decoded;
+        this.cache = cache;
         this.clock = clock;
         this.confirmed = new AtomicLong(clock.nanos());
         this.failed = new AtomicLong(clock.nanos() - AFTER_FAILURE.toNanos());
@@ -49,7 +49,7 @@ public final class Reader {
 
     /** Returns this master's local view, which may be stale. */
     public Resources local() {
-        return new Resources(store.view(), decoded);
+        return new Resources(store.view(), cache);
     }
 
     /** Returns an up-to-date view, or empty if no quorum confirms it in time. */
@@ -67,7 +67,7 @@ public final class Reader {
     /** Returns a view confirmed by a quorum within the timeout, or else the local view. */
     public Reading within(Duration wait) {
         return store.leadership()
-                .standing()
+                .leadershipState()
                 .leader()
                 .flatMap(_ -> confirm(wait))
                 .map(fresh -> new Reading(fresh, OptionalLong.empty()))
@@ -81,12 +81,12 @@ public final class Reader {
     private Optional<Resources> confirm(Duration wait) {
         long begun = clock.nanos();
         try {
-            View view =
+            StoreView view =
                     store.confirmedView()
                             .toCompletableFuture()
                             .get(wait.toMillis(), TimeUnit.MILLISECONDS);
             confirmed.accumulateAndGet(begun, Math::max);
-            return Optional.of(new Resources(view, decoded));
+            return Optional.of(new Resources(view, cache));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();

@@ -22,7 +22,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordPolicy;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +40,10 @@ public final class AccountEndpoints {
     private final Desk desk;
     private final Lists lists;
     private final Logins logins;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public AccountEndpoints(Desk desk, Lists lists, Logins logins, Ids ids) {
+    public AccountEndpoints(Desk desk, Lists lists, Logins logins, IdGenerator ids) {
         this.desk = desk;
         this.lists = lists;
         this.logins = logins;

@@ -19,7 +19,7 @@ import dev.covey.master.command.fleet.ChangeBackups;
 import dev.covey.master.command.work.StartBackup;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterSpec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +33,10 @@ public final class BackupEndpoints {
     private final Desk desk;
     private final SavedFiles files;
     private final Seals seals;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public BackupEndpoints(Desk desk, SavedFiles files, Seals seals, Ids ids) {
+    public BackupEndpoints(Desk desk, SavedFiles files, Seals seals, IdGenerator ids) {
         this.desk = desk;
         this.files = files;
         this.seals = seals;

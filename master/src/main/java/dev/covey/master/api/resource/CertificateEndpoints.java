@@ -20,7 +20,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class CertificateEndpoints {
     private final Desk desk;
     private final Supplier<TrustBundle> authorities;
     private final InstantSource time;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * Creates the endpoints.
@@ -49,7 +49,7 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            Desk desk, Supplier<TrustBundle> authorities, InstantSource time, Ids ids) {
+            Desk desk, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
         this.desk = desk;
         this.authorities = authorities;
         this.time = time;

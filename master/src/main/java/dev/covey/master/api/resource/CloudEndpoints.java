@@ -23,7 +23,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,10 +41,10 @@ public final class CloudEndpoints {
     private final Lists lists;
     private final Seals seals;
     private final StackKeeper keeper;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public CloudEndpoints(Desk desk, Lists lists, Seals seals, StackKeeper keeper, Ids ids) {
+    public CloudEndpoints(Desk desk, Lists lists, Seals seals, StackKeeper keeper, IdGenerator ids) {
         this.desk = desk;
         this.lists = lists;
         this.seals = seals;

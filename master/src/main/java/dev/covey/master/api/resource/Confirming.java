@@ -88,7 +88,7 @@ public final class Confirming {
                 call.caller().actor().name().startsWith("root@")
                         && !call.caller().forwarded()
                         && call.caller().session().isEmpty();
-        if (!root || !desk.live().leadership().standing().isActive()) {
+        if (!root || !desk.live().leadership().leadershipState().isActive()) {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "root_only",

@@ -12,7 +12,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,10 +26,10 @@ public final class Connecting {
 
     private final Desk desk;
     private final Provisioner provisioner;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Starts operations that this provisioner carries out. */
-    public Connecting(Desk desk, Provisioner provisioner, Ids ids) {
+    public Connecting(Desk desk, Provisioner provisioner, IdGenerator ids) {
         this.desk = desk;
         this.provisioner = provisioner;
         this.ids = ids;

@@ -5,9 +5,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Tolerance;
+import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.resource.Resources;
 
 /**
@@ -33,10 +33,10 @@ record Departure(QuorumView group, Resources resources) {
 
     /** Rejects a removal that would lose quorum or, unless forced, reduce fault tolerance. */
     void check(Resource<NodeSpec, NodeStatus> node, boolean forced) {
-        if (group.member(node.id()).filter(Member::votes).isEmpty()) {
+        if (group.member(node.id()).filter(QuorumMember::votes).isEmpty()) {
             return;
         }
-        Tolerance after = without(node).tolerance(this::zone);
+        FaultTolerance after = without(node).tolerance(this::zone);
         if (after.votes().isEmpty()) {
             throw Expect.conflict(
                     "last_voter",
@@ -66,10 +66,10 @@ record Departure(QuorumView group, Resources resources) {
     void checkMayStopAtOnce(Resource<NodeSpec, NodeStatus> node) {
         long others =
                 without(node).voters().stream()
-                        .filter(group::answers)
+                        .filter(group::isReachable)
                         .filter(voter -> resources.get(Type.NODE, voter.node()).isPresent())
                         .count();
-        if (group.member(node.id()).filter(Member::votes).isPresent()
+        if (group.member(node.id()).filter(QuorumMember::votes).isPresent()
                 && others <= group.voters().size() / 2) {
             throw Expect.conflict(
                     "vote_needed",

@@ -151,16 +151,16 @@ public final class Desk {
     }
 
     private Response shown(int status, Call call, Done done, String secretName) {
-        var now = reader.local();
+        var resources = reader.local();
         Optional<? extends Resource<?, ?>> resource =
-                done.subject().flatMap(key -> Kinds.one(now, key));
+                done.subject().flatMap(key -> Kinds.one(resources, key));
         if (resource.isEmpty()) {
             // The resource was deleted since, or its history was compacted: report only the
             // revision.
             return written(
                     Response.json(Json.object().put("revision", done.revision())), call, done);
         }
-        ObjectNode shape = Json.tree(new ViewContext(now, live).of(resource.get()));
+        ObjectNode shape = Json.tree(new ViewContext(resources, live).of(resource.get()));
         done.secret().ifPresent(secret -> shape.put(secretName, secret));
         return written(Response.json(status, shape), call, done)
                 .with("ETag", etag(resource.get().revision()));

@@ -25,7 +25,7 @@ import dev.covey.model.Type;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -43,14 +43,14 @@ public final class DomainEndpoints {
     private final Desk desk;
     private final Seals seals;
     private final InstantSource time;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * Creates the endpoints.
      *
      * @param time cluster time
      */
-    public DomainEndpoints(Desk desk, Seals seals, InstantSource time, Ids ids) {
+    public DomainEndpoints(Desk desk, Seals seals, InstantSource time, IdGenerator ids) {
         this.desk = desk;
         this.seals = seals;
         this.time = time;
@@ -93,17 +93,17 @@ public final class DomainEndpoints {
 
     private Response list(Call call) {
         Reading reading = desk.reading(call);
-        Resources now = reading.resources();
-        String cluster = now.need(Type.CLUSTER, call.variable("id")).id();
+        Resources resources = reading.resources();
+        String cluster = resources.require(Type.CLUSTER, call.variable("id")).id();
 
-        ViewContext views = new ViewContext(now, desk.live());
+        ViewContext views = new ViewContext(resources, desk.live());
         var items =
-                now.list(Type.DOMAIN).stream()
+                resources.list(Type.DOMAIN).stream()
                         .filter(domain -> domain.spec().cluster().equals(cluster))
                         .sorted(Comparator.comparing(Resource::name))
                         .map(views::of)
                         .toList();
-        return reading.mark(Response.json(new ResourceList<>(items, now.view().revision())));
+        return reading.mark(Response.json(new ResourceList<>(items, resources.view().revision())));
     }
 
     private Response add(Call call) {

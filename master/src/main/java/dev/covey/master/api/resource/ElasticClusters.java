@@ -27,7 +27,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Comparator;
@@ -58,10 +58,10 @@ public final class ElasticClusters {
     private final Desk desk;
     private final Seals seals;
     private final StackKeeper keeper;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the handler. */
-    public ElasticClusters(Desk desk, Seals seals, StackKeeper keeper, Ids ids) {
+    public ElasticClusters(Desk desk, Seals seals, StackKeeper keeper, IdGenerator ids) {
         this.desk = desk;
         this.seals = seals;
         this.keeper = keeper;
@@ -103,14 +103,14 @@ public final class ElasticClusters {
         if (provider.equals(WORKERS)) {
             return Optional.empty();
         }
-        Resources now = desk.reader().local();
-        List<Resource<CloudSpec, NoStatus>> all = now.list(Type.CLOUD);
+        Resources resources = desk.reader().local();
+        List<Resource<CloudSpec, NoStatus>> all = resources.list(Type.CLOUD);
         FieldChecks.that(
                 name.isPresent() || all.size() == 1,
                 "cloud",
                 "a cloud's name: there are " + all.size(),
                 "none");
-        return Optional.of(name.map(n -> now.find(Type.CLOUD, n)).orElseGet(all::getFirst));
+        return Optional.of(name.map(n -> resources.find(Type.CLOUD, n)).orElseGet(all::getFirst));
     }
 
     /** Checks that the named cloud resources exist; Heat would take minutes to report it. */
@@ -125,14 +125,14 @@ public final class ElasticClusters {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         ObjectNode form = form(json);
-        Resources now = desk.reader().local();
-        now.need(Type.CLUSTER, cluster)
+        Resources resources = desk.reader().local();
+        resources.require(Type.CLUSTER, cluster)
                 .spec()
                 .elastic()
                 .filter(ElasticSpec::runsInCloud)
                 .filter(_ -> CHOSEN.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
-                .ifPresent(cloud -> check(now.need(Type.CLOUD, cloud), form));
+                .ifPresent(cloud -> check(resources.require(Type.CLOUD, cloud), form));
         Done done =
                 desk.done(
                         call,

@@ -9,7 +9,7 @@ import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -30,7 +30,7 @@ public final class Enrolment {
     private final Supplier<TrustBundle> authorities;
     private final Function<Resources, byte[]> masters;
     private final InstantSource time;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * Creates an issuer that uses this master's keys.
@@ -43,7 +43,7 @@ public final class Enrolment {
             Supplier<TrustBundle> authorities,
             Function<Resources, byte[]> masters,
             InstantSource time,
-            Ids ids) {
+            IdGenerator ids) {
         this.keys = keys;
         this.authorities = authorities;
         this.masters = masters;

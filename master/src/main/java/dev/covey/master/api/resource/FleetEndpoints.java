@@ -117,11 +117,11 @@ public final class FleetEndpoints {
     private Response get(Call call) {
         String id = id(call);
         Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().need(Type.CLUSTER, id));
+        return desk.show(reading, reading.resources().require(Type.CLUSTER, id));
     }
 
     private boolean isElastic(Call call) {
-        return desk.reader().local().need(Type.CLUSTER, id(call)).spec().elastic().isPresent();
+        return desk.reader().local().require(Type.CLUSTER, id(call)).spec().elastic().isPresent();
     }
 
     private Response change(Call call) {
@@ -143,11 +143,11 @@ public final class FleetEndpoints {
 
     private Response delete(Call call) {
         if (isElastic(call)) {
-            return elastic.delete(call, desk.reader().local().need(Type.CLUSTER, id(call)));
+            return elastic.delete(call, desk.reader().local().require(Type.CLUSTER, id(call)));
         }
         boolean forget = call.request().target().flag("forget");
         if (call.request().target().flag("plan")) {
-            return Response.json(plan(desk.reader().local().need(Type.CLUSTER, id(call)), forget));
+            return Response.json(plan(desk.reader().local().require(Type.CLUSTER, id(call)), forget));
         }
         return desk.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
     }
@@ -157,7 +157,7 @@ public final class FleetEndpoints {
             throw Expect.conflict(
                     "not_elastic", "Expected an elastic cluster, but this cluster is not elastic.");
         }
-        return elastic.simulate(call, desk.reader().local().need(Type.CLUSTER, id(call)));
+        return elastic.simulate(call, desk.reader().local().require(Type.CLUSTER, id(call)));
     }
 
     private static ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {

@@ -24,8 +24,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.runtime.blob.Blobs;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,9 +46,9 @@ public final class ImageEndpoints {
 
     private final Desk desk;
     private final Lists lists;
-    private final Blobs blobs;
+    private final BlobStore blobs;
     private final Provisioner passwords;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /**
      * Creates the endpoints.
@@ -56,7 +56,7 @@ public final class ImageEndpoints {
      * @param blobs image contents on this master
      * @param passwords holds registry passwords
      */
-    public ImageEndpoints(Desk desk, Lists lists, Blobs blobs, Provisioner passwords, Ids ids) {
+    public ImageEndpoints(Desk desk, Lists lists, BlobStore blobs, Provisioner passwords, IdGenerator ids) {
         this.desk = desk;
         this.lists = lists;
         this.blobs = blobs;
@@ -178,7 +178,7 @@ public final class ImageEndpoints {
     private long append(ImageSpec image, long offset, byte[] content) {
         try {
             return content.length == 0
-                    ? blobs.arrived(image.digest())
+                    ? blobs.receivedBytes(image.digest())
                     : blobs.append(image.digest(), image.bytes(), offset, ByteBuffer.wrap(content));
         } catch (IOException e) {
             throw new ProblemException(

@@ -23,7 +23,7 @@ import dev.covey.master.command.vpn.InboundInput;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +38,11 @@ public final class InboundEndpoints {
     private final Desk desk;
     private final Lists lists;
     private final Seals seals;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final SiteProbe probe;
 
     /** Creates the endpoints. The probe checks masquerade sites when they are set. */
-    public InboundEndpoints(Desk desk, Lists lists, Seals seals, Ids ids, SiteProbe probe) {
+    public InboundEndpoints(Desk desk, Lists lists, Seals seals, IdGenerator ids, SiteProbe probe) {
         this.desk = desk;
         this.lists = lists;
         this.seals = seals;

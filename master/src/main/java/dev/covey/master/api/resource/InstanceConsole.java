@@ -26,7 +26,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.errand.Bytes;
 import dev.covey.wire.v1.Errand;
@@ -57,14 +57,14 @@ public final class InstanceConsole {
 
     private final Desk desk;
     private final Errands errands;
-    private final Ids ids;
+    private final IdGenerator ids;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
     /** A running exec session. Only the actor who started it may send input. */
     private record Running(String actor, Errands.Begun begun) {}
 
     /** Creates the endpoints. */
-    public InstanceConsole(Desk desk, Errands errands, Ids ids) {
+    public InstanceConsole(Desk desk, Errands errands, IdGenerator ids) {
         this.desk = desk;
         this.errands = errands;
         this.ids = ids;

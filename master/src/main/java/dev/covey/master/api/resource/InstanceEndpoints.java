@@ -26,7 +26,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Type;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +103,7 @@ public final class InstanceEndpoints {
     }
 
     private Response failures(Call call) {
-        View view = desk.reading(call).resources().view();
+        StoreView view = desk.reading(call).resources().view();
         return Response.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
     }
 

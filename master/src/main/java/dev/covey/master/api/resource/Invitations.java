@@ -69,7 +69,7 @@ public final class Invitations {
 
     /** Returns this master's public HTTPS address. */
     public HostPort here(Resources resources) {
-        NodeSpec node = resources.need(Type.NODE, self).spec();
+        NodeSpec node = resources.require(Type.NODE, self).spec();
         return new HostPort(node.publicAddress(), node.ports().https());
     }
 
@@ -83,7 +83,7 @@ public final class Invitations {
                         .filter(n -> n.spec().master())
                         .sorted(Comparator.comparing(n -> !n.id().equals(self)))
                         .flatMap(Invitations::addresses);
-        int port = resources.need(Type.NODE, self).spec().ports().https();
+        int port = resources.require(Type.NODE, self).spec().ports().https();
         Stream<HostPort> stable =
                 resources.ownCluster().stream()
                         .flatMap(c -> c.spec().stableAddress().endpoints(port).stream());

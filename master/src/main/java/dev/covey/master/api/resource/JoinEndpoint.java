@@ -24,7 +24,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,11 +46,11 @@ public final class JoinEndpoint {
     private final Enrolment enrolment;
     private final DialBack dialBack;
     private final InstantSource time;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the endpoints. */
     public JoinEndpoint(
-            Desk desk, Enrolment enrolment, DialBack dialBack, InstantSource time, Ids ids) {
+            Desk desk, Enrolment enrolment, DialBack dialBack, InstantSource time, IdGenerator ids) {
         this.desk = desk;
         this.enrolment = enrolment;
         this.dialBack = dialBack;
@@ -124,7 +124,7 @@ public final class JoinEndpoint {
         }
         Done done = desk.done(call, wish.actor(), wish.join());
         Resources resources = desk.reader().local();
-        var node = resources.need(Type.NODE, done.key().id());
+        var node = resources.require(Type.NODE, done.key().id());
         if (!node.spec().keyPin().equals(wish.join().joiner().keyPin())) {
             throw Expect.conflict(
                     "already_done", "This request id was already used to join another machine.");

@@ -104,7 +104,7 @@ public final class JoinStringEndpoints {
                             + " secret is shown only once. Create another one.");
         }
         Resources resources = desk.reader().local();
-        var string = resources.need(Type.JOIN_STRING, done.key().id());
+        var string = resources.require(Type.JOIN_STRING, done.key().id());
         String text = invitations.text(resources, string.id(), string.spec(), done.secret().get());
         var view =
                 new JoinStringWithSecretView(

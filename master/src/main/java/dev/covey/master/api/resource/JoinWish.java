@@ -16,7 +16,7 @@ import dev.covey.pki.join.DialProof;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.Base64;
 import java.util.List;
@@ -38,7 +38,7 @@ record JoinWish(
         Optional<DialProof> proof) {
 
     /** Reads a request. */
-    static JoinWish of(Call call, Resources resources, Ids ids) {
+    static JoinWish of(Call call, Resources resources, IdGenerator ids) {
         var body = call.body(JoinClusterRequest.class);
         String secretId = body.secretId();
         JoinSecret secret = JoinSecret.parse(body.secret());
@@ -66,7 +66,7 @@ record JoinWish(
         return new AskToJoin(join.secretId(), join.attempt(), join.joiner());
     }
 
-    private static Joiner joiner(JoinClusterRequest body, SigningRequest signing, Ids ids) {
+    private static Joiner joiner(JoinClusterRequest body, SigningRequest signing, IdGenerator ids) {
         List<String> roles = body.roles();
 
         Joiner joiner =

@@ -14,7 +14,7 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,10 +32,10 @@ public final class Linking {
     private final RemoteClient client;
     private final Sights sights;
     private final Seals seals;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the handler. */
-    public Linking(Desk desk, RemoteClient client, Sights sights, Seals seals, Ids ids) {
+    public Linking(Desk desk, RemoteClient client, Sights sights, Seals seals, IdGenerator ids) {
         this.desk = desk;
         this.client = client;
         this.sights = sights;

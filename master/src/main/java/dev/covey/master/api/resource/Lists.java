@@ -63,7 +63,7 @@ public final class Lists {
                         .sorted(
                                 Comparator.comparing(
                                         id ->
-                                                !(resources.need(Type.CLUSTER, id).spec()
+                                                !(resources.require(Type.CLUSTER, id).spec()
                                                         instanceof OwnClusterSpec)))
                         .toList();
     }

@@ -49,6 +49,6 @@ public final class LoadBalancerEndpoints {
     private Response get(Call call) {
         Reading reading = desk.reading(call);
         return desk.show(
-                reading, reading.resources().need(Type.LOAD_BALANCER, call.variable("balancer")));
+                reading, reading.resources().require(Type.LOAD_BALANCER, call.variable("balancer")));
     }
 }

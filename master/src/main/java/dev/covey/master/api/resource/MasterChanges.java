@@ -16,7 +16,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import java.util.List;
 
 /** REST endpoints that promote workers to masters and demote masters to workers. */
@@ -26,10 +26,10 @@ public final class MasterChanges {
     private static final String ALL = SELF + "/masters";
 
     private final Desk desk;
-    private final Quorum quorum;
+    private final QuorumMembership quorum;
 
     /** Creates the endpoints. */
-    public MasterChanges(Desk desk, Quorum quorum) {
+    public MasterChanges(Desk desk, QuorumMembership quorum) {
         this.desk = desk;
         this.quorum = quorum;
     }

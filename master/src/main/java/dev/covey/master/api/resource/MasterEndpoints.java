@@ -17,9 +17,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Tolerance;
+import dev.covey.runtime.quorum.FaultTolerance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,8 +65,8 @@ public final class MasterEndpoints {
     MastersView document(Reading reading, QuorumState quorum) {
         Live live = desk.live();
         QuorumView view = quorum.view();
-        long ownVote = view.member(view.self()).filter(Member::votes).stream().count();
-        Tolerance tolerance = view.tolerance(node -> zone(node, reading));
+        long ownVote = view.member(view.self()).filter(QuorumMember::votes).stream().count();
+        FaultTolerance tolerance = view.tolerance(node -> zone(node, reading));
         Votes votes =
                 new Votes(
                         tolerance.votes().size(),
@@ -78,7 +78,7 @@ public final class MasterEndpoints {
         return new MastersView(
                 view.members().stream().map(member -> item(member, quorum, reading)).toList(),
                 live.leadership()
-                        .standing()
+                        .leadershipState()
                         .epoch()
                         .filter(_ -> quorum.ok())
                         .map(Object::toString)
@@ -115,7 +115,7 @@ public final class MasterEndpoints {
         return node(node, reading).map(n -> n.spec().zone()).orElse("");
     }
 
-    private MasterStatus item(Member member, QuorumState quorum, Reading reading) {
+    private MasterStatus item(QuorumMember member, QuorumState quorum, Reading reading) {
         String id = member.node();
 
         boolean witness = node(id, reading).filter(n -> n.spec().witness()).isPresent();
@@ -136,14 +136,14 @@ public final class MasterEndpoints {
     }
 
     /** A witness may lead briefly, but is never shown as active. */
-    private static MemberState witnessState(Member member, QuorumState quorum) {
+    private static MemberState witnessState(QuorumMember member, QuorumState quorum) {
         MemberState state = state(member, quorum);
         return state == MemberState.ACTIVE || state == MemberState.STANDBY
                 ? MemberState.WITNESS
                 : state;
     }
 
-    private static MemberState state(Member member, QuorumState quorum) {
+    private static MemberState state(QuorumMember member, QuorumState quorum) {
         QuorumView view = quorum.view();
         if (!quorum.ok() && !member.node().equals(view.self())) {
             return MemberState.UNKNOWN;
@@ -151,7 +151,7 @@ public final class MasterEndpoints {
         if (quorum.ok() && member.leads()) {
             return MemberState.ACTIVE;
         }
-        if (!view.answers(member)) {
+        if (!view.isReachable(member)) {
             return MemberState.UNREACHABLE;
         }
         return member.votes() ? MemberState.STANDBY : MemberState.LEARNER;

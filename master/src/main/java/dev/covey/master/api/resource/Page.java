@@ -8,7 +8,7 @@ import dev.covey.master.api.http.Target;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,7 +29,7 @@ record Page(List<String> ids, Optional<String> next) {
     private static final int CHUNK = 2000;
 
     /** Reads the page that a request asks for. */
-    static Page of(View view, Kind kind, Target target) {
+    static Page of(StoreView view, Kind kind, Target target) {
         int limit = limit(target);
         Optional<String> after = target.parameter("continue").map(Page::decode);
         String sought = target.parameter("q").orElse("").toLowerCase(Locale.ROOT);
@@ -52,7 +52,7 @@ record Page(List<String> ids, Optional<String> next) {
         return Integer.parseInt(text);
     }
 
-    private static Page byName(View view, Kind kind, Wanted wanted, String after) {
+    private static Page byName(StoreView view, Kind kind, Wanted wanted, String after) {
         String prefix = Key.nameRow(kind, "");
         List<String> ids = new ArrayList<>();
         String last = after;
@@ -76,7 +76,7 @@ record Page(List<String> ids, Optional<String> next) {
         return new Page(ids, Optional.empty());
     }
 
-    private static Page newestFirst(View view, Kind kind, int limit, Optional<String> before) {
+    private static Page newestFirst(StoreView view, Kind kind, int limit, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
         Bytes end =
                 before.map(id -> Bytes.of(prefix + id))

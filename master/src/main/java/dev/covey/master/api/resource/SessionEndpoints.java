@@ -133,7 +133,7 @@ public final class SessionEndpoints {
                         call,
                         new SetPassword(
                                 admin.id(), hash, false, Optional.of(Cookies.sessionId(cookie))));
-        Resource<AdminSpec, NoStatus> now = desk.reader().local().need(Type.ADMIN, admin.id());
+        Resource<AdminSpec, NoStatus> now = desk.reader().local().require(Type.ADMIN, admin.id());
         return Desk.written(Response.json(shape(now, cookie)), call, done);
     }
 

@@ -103,7 +103,7 @@ public final class StatusEndpoint {
                         .toList();
         return new StatusView(
                 quorum.view().self(),
-                quorum.ok() && desk.live().leadership().standing().isActive(),
+                quorum.ok() && desk.live().leadership().leadershipState().isActive(),
                 quorum.view().leader().orElse(""),
                 ClusterView.of(self, self.spec(), views, Optional.empty()),
                 masters.document(reading, quorum),

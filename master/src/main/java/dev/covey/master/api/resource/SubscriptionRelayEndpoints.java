@@ -25,7 +25,7 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.security.PublicKey;
 import java.time.InstantSource;
@@ -40,7 +40,7 @@ public record SubscriptionRelayEndpoints(
         Subscriptions subscriptions,
         Supplier<MasterKeys> keys,
         InstantSource time,
-        Ids ids) {
+        IdGenerator ids) {
 
     private static final String JSON = "application/json";
 

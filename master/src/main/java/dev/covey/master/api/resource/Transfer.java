@@ -13,9 +13,9 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.quorum.Member;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -31,12 +31,12 @@ public final class Transfer {
                     Duration.ofSeconds(1));
 
     private final Desk desk;
-    private final Quorum quorum;
+    private final QuorumMembership quorum;
     private final Seals seals;
-    private final Ids ids;
+    private final IdGenerator ids;
 
     /** Creates the handler. */
-    public Transfer(Desk desk, Quorum quorum, Seals seals, Ids ids) {
+    public Transfer(Desk desk, QuorumMembership quorum, Seals seals, IdGenerator ids) {
         this.desk = desk;
         this.quorum = quorum;
         this.seals = seals;
@@ -75,8 +75,8 @@ public final class Transfer {
     }
 
     private static void checkVoter(Resource<NodeSpec, NodeStatus> node, QuorumView view) {
-        Optional<Member> member = view.member(node.id());
-        if (member.filter(Member::votes).isEmpty()) {
+        Optional<QuorumMember> member = view.member(node.id());
+        if (member.filter(QuorumMember::votes).isEmpty()) {
             throw Expect.conflict(
                     "not_a_standby",
                     "Expected node '%s' to be a standby master that votes, but it is not."

@@ -2,7 +2,7 @@ package dev.covey.master.api.server;
 
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +39,7 @@ public final class HttpServer implements AutoCloseable {
 
     private final Server server;
     private final Optional<LimitedConnector> tcp;
-    private final Optional<Tasks.Cancel> deadlineCheck;
+    private final Optional<TaskRunner.Cancel> deadlineCheck;
 
     /**
      * Where and how to listen.
@@ -50,7 +50,7 @@ public final class HttpServer implements AutoCloseable {
      */
     public record Listen(String host, int port, Optional<SSLContext> tls, Bounds bounds) {}
 
-    private HttpServer(Connector connector, Tasks tasks) throws IOException {
+    private HttpServer(Connector connector, TaskRunner tasks) throws IOException {
         server = connector.getServer();
         server.addConnector(connector);
         try {
@@ -72,7 +72,7 @@ public final class HttpServer implements AutoCloseable {
      * @throws UncheckedIOException if the address is taken
      */
     public static HttpServer start(
-            Listen listen, Function<Request, Response> handler, Clock clock, Tasks tasks) {
+            Listen listen, Function<Request, Response> handler, Clock clock, TaskRunner tasks) {
         Bounds bounds = listen.bounds();
         ConnectionFactory[] protocols =
                 listen.tls()
@@ -99,7 +99,7 @@ public final class HttpServer implements AutoCloseable {
      * @param socket in a directory that only its owner can enter
      * @throws IOException if the path is too long for a socket or its file system has no sockets
      */
-    public static HttpServer start(Path socket, Function<Request, Response> handler, Tasks tasks)
+    public static HttpServer start(Path socket, Function<Request, Response> handler, TaskRunner tasks)
             throws IOException {
         Files.deleteIfExists(socket);
         var connector =
@@ -111,7 +111,7 @@ public final class HttpServer implements AutoCloseable {
         return new HttpServer(connector, tasks);
     }
 
-    private static Server server(Function<Request, Response> handler, Tasks tasks) {
+    private static Server server(Function<Request, Response> handler, TaskRunner tasks) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_PLATFORM_THREADS, 1);
         threads.setName("http");
         threads.setDaemon(true);
@@ -142,7 +142,7 @@ public final class HttpServer implements AutoCloseable {
 
     @Override
     public void close() {
-        deadlineCheck.ifPresent(Tasks.Cancel::cancel);
+        deadlineCheck.ifPresent(TaskRunner.Cancel::cancel);
         // Jetty does not finish stopping on an interrupted thread.
         boolean interrupted = Thread.interrupted();
         try {

@@ -8,7 +8,7 @@ import dev.covey.model.DnsName;
 import dev.covey.model.DnsZone;
 import dev.covey.model.StableAddress;
 import dev.covey.model.VirtualIp;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public record AddressView(
             String name, String server, String keyName, List<String> addresses, String problem) {}
 
     /** Combines the settings with their stored status. */
-    public static AddressView of(StableAddress address, View view) {
+    public static AddressView of(StableAddress address, StoreView view) {
         return new AddressView(
                 address.virtualIp().map(ip -> state(ip, view)),
                 address.dnsName().map(name -> state(name, view)),
@@ -38,7 +38,7 @@ public record AddressView(
                 address.balancer().map(Object::toString));
     }
 
-    private static VirtualIpState state(VirtualIp ip, View view) {
+    private static VirtualIpState state(VirtualIp ip, StoreView view) {
         var held = HeldAddress.of(view).filter(each -> each.ip().equals(Optional.of(ip)));
         return new VirtualIpState(
                 ip.address(),
@@ -47,7 +47,7 @@ public record AddressView(
                 held.map(HeldAddress::problem).orElse(""));
     }
 
-    private static DnsNameState state(DnsName name, View view) {
+    private static DnsNameState state(DnsName name, StoreView view) {
         var published = PublishedName.of(view).filter(each -> each.name().equals(name.name()));
         return new DnsNameState(
                 name.name(),

@@ -7,7 +7,7 @@ import dev.covey.master.rows.ObservedCertificates.Use;
 import dev.covey.master.rows.Validity;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public record CertificateShapes(Resources resources, Instant now) {
                 .flatMap(trust -> trust.formerly().stream())
                 .map(Item::of)
                 .forEach(item -> byFingerprint.put(item.fingerprint(), authority(item, true)));
-        for (Row row : resources.view().list(ObservedCertificates.PREFIX)) {
+        for (StoreRow row : resources.view().list(ObservedCertificates.PREFIX)) {
             ObservedCertificates held = ObservedCertificates.read(row);
             boolean gone = resources.get(Type.NODE, row.id()).isEmpty();
             String name = resources.get(Type.NODE, row.id()).map(n -> n.name()).orElse(held.name());

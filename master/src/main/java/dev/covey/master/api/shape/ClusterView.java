@@ -19,7 +19,7 @@ import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +60,7 @@ public record ClusterView(
         boolean self = spec instanceof OwnClusterSpec;
         OwnClusterSpec settings =
                 spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
-        View view = context.resources().view();
+        StoreView view = context.resources().view();
         Optional<ElasticState> state =
                 spec.elastic()
                         .map(

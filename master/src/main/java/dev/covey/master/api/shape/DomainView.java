@@ -25,7 +25,7 @@ public record DomainView(
     public static DomainView of(Resource<?, ?> resource, DomainSpec spec, ViewContext context) {
         DomainRecord orders =
                 DomainRecord.of(
-                        context.resources(), context.resources().need(Type.DOMAIN, resource.id()));
+                        context.resources(), context.resources().require(Type.DOMAIN, resource.id()));
         boolean serves = orders.certificate().isPresent();
         return new DomainView(
                 ResourceHeader.of(resource),

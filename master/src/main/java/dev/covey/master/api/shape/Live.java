@@ -1,8 +1,8 @@
 package dev.covey.master.api.shape;
 
 import dev.covey.master.telemetry.Telemetry;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.store.Leadership;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.store.StoreLeadership;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 public record Live(
         Telemetry telemetry,
-        Quorum quorum,
-        Leadership leadership,
+        QuorumMembership quorum,
+        StoreLeadership leadership,
         ViewContext.Factory views,
         Supplier<String> caDigest) {}

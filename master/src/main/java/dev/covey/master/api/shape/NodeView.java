@@ -9,7 +9,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +57,7 @@ public record NodeView(
                 spec.keyPin(),
                 resource.status().map(NodeStatus.class::cast).orElse(joining),
                 context.quorum().leader().filter(resource.id()::equals).isPresent(),
-                context.quorum().view().member(resource.id()).filter(Member::votes).isPresent(),
+                context.quorum().view().member(resource.id()).filter(QuorumMember::votes).isPresent(),
                 context.metrics().latest(resource.id()),
                 UsageMark.of(context.resources().view(), resource.id()).bytes());
     }

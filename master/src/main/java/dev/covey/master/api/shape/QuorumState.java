@@ -1,7 +1,7 @@
 package dev.covey.master.api.shape;
 
 import dev.covey.model.ClusterStatus;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +28,8 @@ public record QuorumState(QuorumView view, boolean confirmed) {
     /** Returns the node ids of the voters that the leader cannot reach. */
     public List<String> silentVoters() {
         return view.voters().stream()
-                .filter(member -> !view.answers(member))
-                .map(Member::node)
+                .filter(member -> !view.isReachable(member))
+                .map(QuorumMember::node)
                 .toList();
     }
 

@@ -11,7 +11,7 @@ import dev.covey.master.api.shape.Live;
 import dev.covey.master.rows.Recovery;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class EpochEndpoint {
 
     private Response show(Call call) {
         Reading reading = reader.reading(call.request());
-        View view = reading.resources().view();
+        StoreView view = reading.resources().view();
         QuorumView group = live.quorum().view();
         return reading.mark(
                 Response.json(

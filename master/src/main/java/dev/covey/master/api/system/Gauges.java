@@ -36,7 +36,7 @@ public final class Gauges {
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
-        gauge("covey.active", l -> l.leadership().standing().isActive() ? 1 : 0);
+        gauge("covey.active", l -> l.leadership().leadershipState().isActive() ? 1 : 0);
         gauge("covey.quorum.voters", l -> l.quorum().view().voters().size());
         gauge("covey.quorum.may.lose", l -> l.quorum().view().tolerance(_ -> "").mayLose());
         gauge("covey.store.applied", l -> l.quorum().view().applied());

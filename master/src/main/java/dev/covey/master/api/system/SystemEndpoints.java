@@ -11,7 +11,7 @@ import dev.covey.master.api.shape.Live;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.LeadershipState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -98,17 +98,17 @@ public final class SystemEndpoints {
 
     /** 200 on a master that can read and forward writes; with {@code active} on the active one. */
     private Response ready(Call call) {
-        Standing standing = live.leadership().standing();
+        LeadershipState state = live.leadership().leadershipState();
         QuorumView view = live.quorum().view();
         boolean quorum = reader.fresh().isPresent();
         boolean ready =
-                call.request().target().flag("active") ? quorum && standing.isActive() : quorum;
+                call.request().target().flag("active") ? quorum && state.isActive() : quorum;
         var body =
                 new ReadinessView(
-                        standing.isActive() ? "active" : "standby",
+                        state.isActive() ? "active" : "standby",
                         view.leader().orElse(""),
                         quorum,
-                        standing.role().name().toLowerCase(Locale.ROOT));
+                        state.role().name().toLowerCase(Locale.ROOT));
         return Response.json(ready ? 200 : 503, body);
     }
 

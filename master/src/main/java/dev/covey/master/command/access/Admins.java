@@ -9,7 +9,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Rules shared by the commands on administrators: keep one admin, and close sessions. */
 final class Admins {
@@ -20,7 +20,7 @@ final class Admins {
     private Admins() {}
 
     /** Refuses if nobody else with the role admin would be left. */
-    static void notTheLast(Draft draft, Moment moment, Resource<AdminSpec, NoStatus> leaving) {
+    static void notTheLast(TransactionBuilder builder, Moment moment, Resource<AdminSpec, NoStatus> leaving) {
         boolean another =
                 moment.resources().list(Type.ADMIN).stream()
                         .anyMatch(
@@ -34,14 +34,14 @@ final class Admins {
                             + leaving.name()
                             + "' is the last. Create another one first.");
         }
-        draft.expectUnchanged(Key.specPrefix(Kind.ADMIN));
+        builder.expectUnchanged(Key.specPrefix(Kind.ADMIN));
     }
 
     /** Closes an administrator's sessions, except the given one. */
-    static void endSessions(Draft draft, Moment moment, String admin, String keep) {
+    static void endSessions(TransactionBuilder builder, Moment moment, String admin, String keep) {
         moment.resources().list(Type.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))
                 .limit(MOST_SESSIONS)
-                .forEach(draft::delete);
+                .forEach(builder::delete);
     }
 }

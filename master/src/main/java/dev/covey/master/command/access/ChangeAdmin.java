@@ -11,7 +11,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -44,14 +44,14 @@ public record ChangeAdmin(
                 new AdminSpec(
                         role.orElse(was.role()), was.passwordHash(), was.mustChangePassword());
         ResourceMeta meta = old.meta().named(name.orElse(old.name()));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (spec.equals(was) && meta.equals(old.meta())) {
-            return Drafted.of(draft, old.key(), "nothing");
+            return Drafted.of(builder, old.key(), "nothing");
         }
         if (spec.role() != AccessRole.ADMIN) {
-            Admins.notTheLast(draft, moment, old);
+            Admins.notTheLast(builder, moment, old);
         }
-        draft.update(old, meta.next(), spec);
-        return Drafted.of(draft, old.key(), "name " + meta.name() + ", role " + spec.role());
+        builder.update(old, meta.next(), spec);
+        return Drafted.of(builder, old.key(), "name " + meta.name() + ", role " + spec.role());
     }
 }

@@ -6,7 +6,7 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Closes an administrator's login session.
@@ -27,8 +27,8 @@ public record CloseSession(String id) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Draft draft = moment.draft();
-        moment.resources().get(Type.SESSION, id).ifPresent(draft::delete);
-        return Drafted.of(draft, new Key(Kind.SESSION, id), "signed out");
+        TransactionBuilder builder = moment.draft();
+        moment.resources().get(Type.SESSION, id).ifPresent(builder::delete);
+        return Drafted.of(builder, new Key(Kind.SESSION, id), "signed out");
     }
 }

@@ -14,7 +14,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -47,10 +47,10 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
         String token = new BearerTokens(moment.ids()::secret).api();
         ResourceMeta meta = moment.fresh(name);
         String hash = BearerTokens.hash(token);
-        Draft draft = moment.draft();
-        draft.create(meta, new TokenSpec(role, hash, moment.actor().name(), expiresAt));
-        draft.put(SecretIndex.TOKEN.put(hash, meta.id()));
-        return Drafted.of(draft, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+        TransactionBuilder builder = moment.draft();
+        builder.create(meta, new TokenSpec(role, hash, moment.actor().name(), expiresAt));
+        builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
+        return Drafted.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
                 .showing(token);
     }
 }

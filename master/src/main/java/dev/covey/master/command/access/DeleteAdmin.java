@@ -9,7 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
@@ -34,10 +34,10 @@ public record DeleteAdmin(String admin, OptionalLong revision) implements Comman
     public Drafted draft(Moment moment) {
         Resource<AdminSpec, NoStatus> old = moment.resources().find(Type.ADMIN, admin);
         Expect.revision(old, revision);
-        Draft draft = moment.draft();
-        Admins.notTheLast(draft, moment, old);
-        draft.delete(old);
-        Admins.endSessions(draft, moment, old.id(), "");
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        TransactionBuilder builder = moment.draft();
+        Admins.notTheLast(builder, moment, old);
+        builder.delete(old);
+        Admins.endSessions(builder, moment, old.id(), "");
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

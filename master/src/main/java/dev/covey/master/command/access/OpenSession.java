@@ -11,7 +11,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -42,16 +42,16 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
     @Override
     public Drafted draft(Moment moment) {
         Instant expires = moment.now().plus(LIFE);
-        Draft draft = moment.draft();
-        draft.expect(admin.key().specRow(), admin.revision());
-        draft.create(
+        TransactionBuilder builder = moment.draft();
+        builder.expect(admin.key().specRow(), admin.revision());
+        builder.create(
                 ResourceMeta.first(id, admin.name(), moment.now()),
                 new SessionSpec(admin.id(), csrfHash, expires));
         moment.resources().list(Type.SESSION).stream()
                 .filter(s -> !s.spec().expiresAt().isAfter(moment.now()) && !s.id().equals(id))
                 .limit(MOST_CLEARED)
-                .forEach(draft::delete);
-        return Drafted.of(draft, new Key(Kind.SESSION, id), "admin " + admin.name());
+                .forEach(builder::delete);
+        return Drafted.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
     }
 
     /** Omits the hashes. */

@@ -8,7 +8,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 
 /**
@@ -35,10 +35,10 @@ public record SetPassword(
     @Override
     public Drafted draft(Moment moment) {
         Resource<AdminSpec, NoStatus> old = moment.resources().find(Type.ADMIN, admin);
-        Draft draft = moment.draft();
-        draft.update(old, new AdminSpec(old.spec().role(), passwordHash, mustChange));
-        Admins.endSessions(draft, moment, old.id(), keep.orElse(""));
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        TransactionBuilder builder = moment.draft();
+        builder.update(old, new AdminSpec(old.spec().role(), passwordHash, mustChange));
+        Admins.endSessions(builder, moment, old.id(), keep.orElse(""));
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 
     /** Omits the hash. */

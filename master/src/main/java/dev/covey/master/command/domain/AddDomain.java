@@ -15,7 +15,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 
 /**
@@ -42,7 +42,7 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
     @Override
     public Drafted draft(Moment moment) {
         Resource<ClusterSpec, ClusterStatus> of =
-                moment.resources().need(Type.CLUSTER, domain.cluster());
+                moment.resources().require(Type.CLUSTER, domain.cluster());
         ElasticSpec elastic =
                 of.spec()
                         .elastic()
@@ -65,15 +65,15 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                             .formatted(of.name(), spec.port().orElseThrow()));
         }
         EntrancePorts.mustBeFree(moment.resources(), of.id(), elastic, true);
-        Draft draft =
+        TransactionBuilder builder =
                 moment.draft()
                         .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                         .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
                         .create(ResourceMeta.first(id, name, moment.now()), domain);
         if (DomainAccount.of(moment.resources().view()).isEmpty()) {
-            account.ifPresent(made -> draft.expect(DomainAccount.ROW, 0).put(made.put()));
+            account.ifPresent(made -> builder.expect(DomainAccount.ROW, 0).put(made.put()));
         }
         return Drafted.of(
-                draft, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
+                builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
     }
 }

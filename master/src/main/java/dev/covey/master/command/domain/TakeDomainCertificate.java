@@ -29,7 +29,7 @@ public record TakeDomainCertificate(String domain, DomainSpec.Certificate certif
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<DomainSpec, NoStatus> old = moment.resources().need(Type.DOMAIN, domain);
+        Resource<DomainSpec, NoStatus> old = moment.resources().require(Type.DOMAIN, domain);
         return Drafted.of(
                 moment.draft().update(old, old.meta().next(), old.spec().with(certificate)),
                 old.key(),

@@ -11,7 +11,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
 import java.util.Set;
@@ -43,17 +43,17 @@ public record AddMaster(String node, String operation) implements Command {
         Resources resources = moment.resources();
         Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
         Expect.unlocked(resources, operation);
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!old.spec().master()) {
             check(resources, old);
             Set<NodeRole> roles = new HashSet<>(old.spec().roles());
             roles.add(NodeRole.MASTER);
-            draft.update(old, old.meta().next(), old.spec().withRoles(roles));
-            draft.expectUnchanged(Key.specPrefix(Kind.NODE));
+            builder.update(old, old.meta().next(), old.spec().withRoles(roles));
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         } else if (old.spec().observer()) {
-            draft.update(old, old.meta().next(), old.spec().withRoles(voting(old.spec())));
+            builder.update(old, old.meta().next(), old.spec().withRoles(voting(old.spec())));
         }
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 
     /** Returns the node's roles without the observer role. */

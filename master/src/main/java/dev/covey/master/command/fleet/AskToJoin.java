@@ -11,8 +11,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,22 +42,22 @@ public record AskToJoin(String secretId, JoinAttempt attempt, Joiner joiner) imp
         boolean asked =
                 !invitation.mustWait(joiner, moment.now())
                         || invitation.request(joiner, moment.now()).isPresent();
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         var key = invitation.string().key();
         String detail = "name %s, from %s".formatted(joiner.name(), from());
         if (asked) {
-            return Drafted.of(draft, key, detail);
+            return Drafted.of(builder, key, detail);
         }
         JoinStringStatus status = invitation.status();
         List<JoinRequest> requests = new ArrayList<>(standing(status, moment.now()));
         requests.add(request(moment, invitation.string().spec().expiresAt()));
-        draft.status(key, status.withRequests(requests));
-        draft.event(
-                Ordered.id(moment.now(), moment.ids()),
+        builder.status(key, status.withRequests(requests));
+        builder.event(
+                TimeOrderedIds.id(moment.now(), moment.ids()),
                 moment.now(),
                 new EventSpec(
                         EventSpec.Severity.NOTICE, "join_waiting", key.toString(), sentence()));
-        return Drafted.of(draft, key, detail);
+        return Drafted.of(builder, key, detail);
     }
 
     /** Returns the unexpired requests of other machines. */

@@ -10,7 +10,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
@@ -38,14 +38,14 @@ public record ChangeAddress(
     @Override
     public Drafted draft(Moment moment) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().need(Type.OWN_CLUSTER, cluster);
+                moment.resources().require(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
         StableAddress next = change.apply(old.spec().stableAddress());
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!next.equals(old.spec().stableAddress())) {
-            draft.update(old, old.spec().with(next));
+            builder.update(old, old.spec().with(next));
         }
         String audited = next.hosts().isEmpty() ? "none" : String.join(", ", next.hosts());
-        return Drafted.of(draft, old.key(), audited);
+        return Drafted.of(builder, old.key(), audited);
     }
 }

@@ -66,7 +66,7 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
     @Override
     public Drafted draft(Moment moment) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().need(Type.OWN_CLUSTER, cluster);
+                moment.resources().require(Type.OWN_CLUSTER, cluster);
         BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), moment.now());
         OwnClusterSpec spec = old.spec().with(schedule);
         return Drafted.of(

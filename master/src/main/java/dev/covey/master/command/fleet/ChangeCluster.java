@@ -14,7 +14,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -46,7 +46,7 @@ public record ChangeCluster(
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
         Expect.revision(old, revision);
         ClusterSpec was = old.spec();
         ClusterSpec spec =
@@ -59,10 +59,10 @@ public record ChangeCluster(
                     case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
                 };
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {
-            draft.update(old, next.next(), spec);
+            builder.update(old, next.next(), spec);
         }
-        return Drafted.of(draft, old.key(), "name " + next.name());
+        return Drafted.of(builder, old.key(), "name " + next.name());
     }
 }

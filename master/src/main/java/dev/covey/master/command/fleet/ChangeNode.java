@@ -12,7 +12,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
@@ -43,15 +43,15 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
             Place.mustBeFree(moment.resources(), old.id(), spec);
         }
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
-            draft.update(old, next.next(), spec);
+            builder.update(old, next.next(), spec);
         }
         if (!spec.links().equals(old.spec().links())) {
-            draft.expectUnchanged(Key.specPrefix(Kind.NODE));
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
         return Drafted.of(
-                draft,
+                builder,
                 old.key(),
                 "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
     }

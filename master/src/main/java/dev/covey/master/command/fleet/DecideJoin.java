@@ -12,8 +12,8 @@ import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import java.util.List;
 
 /**
@@ -53,18 +53,18 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                                                     + " 'covey join-info --pending'."));
         Decision decision = approved ? Decision.APPROVED : Decision.REJECTED;
         String detail = "name %s, from %s".formatted(asked.title(), asked.from());
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (asked.decision() == decision) {
-            return Drafted.of(draft, string.key(), detail);
+            return Drafted.of(builder, string.key(), detail);
         }
         String by = moment.actor().name();
         List<JoinRequest> requests =
                 status.requests().stream()
                         .map(r -> r.equals(asked) ? r.decided(decision, by) : r)
                         .toList();
-        draft.status(string.key(), status.withRequests(requests));
-        draft.event(
-                Ordered.id(moment.now(), moment.ids()),
+        builder.status(string.key(), status.withRequests(requests));
+        builder.event(
+                TimeOrderedIds.id(moment.now(), moment.ids()),
                 moment.now(),
                 new EventSpec(
                         EventSpec.Severity.NOTICE,
@@ -76,6 +76,6 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                                         approved ? "approves" : "rejects",
                                         asked.title(),
                                         asked.from())));
-        return Drafted.of(draft, string.key(), detail);
+        return Drafted.of(builder, string.key(), detail);
     }
 }

@@ -15,7 +15,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.OptionalLong;
@@ -49,17 +49,17 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         check(resources, old, "");
         checkEmpty(resources, old);
         List<Resource<InboundSpec, InboundStatus>> inbounds = inbounds(resources, old.id());
-        Draft draft = moment.draft();
-        inbounds.stream().limit(MOST_AT_ONCE).forEach(draft::delete);
+        TransactionBuilder builder = moment.draft();
+        inbounds.stream().limit(MOST_AT_ONCE).forEach(builder::delete);
         String detail = "name " + old.name() + ", inbounds " + inbounds.size();
         if (inbounds.size() > MOST_AT_ONCE) {
-            return Drafted.of(draft, old.key(), detail).part();
+            return Drafted.of(builder, old.key(), detail).part();
         }
-        draft.delete(old)
+        builder.delete(old)
                 .expectUnchanged(Key.specPrefix(Kind.INBOUND))
                 .expectUnchanged(Key.statusPrefix(Kind.INSTANCE))
                 .expectUnchanged(Key.specPrefix(Kind.NODE));
-        return Drafted.of(draft, old.key(), detail);
+        return Drafted.of(builder, old.key(), detail);
     }
 
     /**

@@ -16,7 +16,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinAttempt;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,27 +107,27 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         Expect.unlocked(resources);
         checkPlace(resources, invitation);
         checkName(resources, invitation);
-        Draft draft = moment.draft();
-        ResourceMeta meta = node(moment, invitation, draft);
+        TransactionBuilder builder = moment.draft();
+        ResourceMeta meta = node(moment, invitation, builder);
         JoinStringStatus status = invitation.status().with(meta.id());
-        draft.status(
+        builder.status(
                 invitation.string().key(),
                 status.withRequests(
                         status.requests().stream()
                                 .filter(r -> !r.keyPin().equals(joiner.keyPin()))
                                 .toList()));
-        draft.expectUnchanged(Key.specPrefix(Kind.NODE));
+        builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         return Drafted.of(
-                draft,
+                builder,
                 new Key(Kind.NODE, meta.id()),
                 "name " + meta.name() + ", join string " + invitation.string().name());
     }
 
-    private ResourceMeta node(Moment moment, Invitation invitation, Draft draft) {
+    private ResourceMeta node(Moment moment, Invitation invitation, TransactionBuilder builder) {
         Optional<Resource<NodeSpec, NodeStatus>> earlier = invitation.earlier();
         if (earlier.isEmpty()) {
             ResourceMeta meta = ResourceMeta.first(joiner.id(), freeName(moment.resources()), moment.now());
-            draft.create(meta, joiner.spec());
+            builder.create(meta, joiner.spec());
             return meta;
         }
         Resource<NodeSpec, NodeStatus> node = earlier.get();
@@ -135,12 +135,12 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                 joiner.name().isEmpty()
                         ? node.meta().next()
                         : node.meta().next().named(joiner.name());
-        draft.update(node, meta, joiner.spec());
+        builder.update(node, meta, joiner.spec());
         // Restarts the ten-minute join timeout.
         node.status()
                 .ifPresent(
                         s ->
-                                draft.status(
+                                builder.status(
                                         node.key(),
                                         new NodeStatus(
                                                 s.state(),

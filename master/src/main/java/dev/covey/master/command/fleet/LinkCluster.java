@@ -20,7 +20,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,19 +84,19 @@ public record LinkCluster(
         Optional<Resource<ClusterSpec, ClusterStatus>> old =
                 all.stream().filter(each -> each.id().equals(cluster)).findFirst();
         old.ifPresent(LinkCluster::checkArchived);
-        Draft draft =
+        TransactionBuilder builder =
                 new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
                         .draft(moment)
-                        .draft();
+                        .builder();
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         RemoteCluster remote =
                 new RemoteCluster(addresses, caDigest, Optional.of(seals.seal(row, token)));
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
-                was -> draft.update(was, was.meta().named(name).next(), spec),
-                () -> draft.create(ResourceMeta.first(cluster, name, moment.now()), spec));
+                was -> builder.update(was, was.meta().named(name).next(), spec),
+                () -> builder.create(ResourceMeta.first(cluster, name, moment.now()), spec));
         return Drafted.of(
-                draft,
+                builder,
                 new Key(Kind.OPERATION, operation),
                 "name %s, at %s".formatted(name, addresses));
     }

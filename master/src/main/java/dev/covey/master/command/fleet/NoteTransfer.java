@@ -6,7 +6,7 @@ import dev.covey.master.command.Moment;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TimeOrderedIds;
 
 /**
  * Records an event and an audit entry before a leadership transfer.
@@ -35,7 +35,7 @@ public record NoteTransfer(String node) implements Command {
                         to.key().toString(),
                         "Node '" + to.name() + "' is becoming the active master.");
         return Drafted.of(
-                moment.draft().event(Ordered.id(moment.now(), moment.ids()), moment.now(), event),
+                moment.draft().event(TimeOrderedIds.id(moment.now(), moment.ids()), moment.now(), event),
                 to.key(),
                 "name " + to.name());
     }

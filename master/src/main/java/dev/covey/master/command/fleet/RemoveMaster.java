@@ -11,7 +11,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -49,16 +49,16 @@ public record RemoveMaster(String node, String operation) implements Command {
     public Drafted draft(Moment moment) {
         Resource<NodeSpec, NodeStatus> old = moment.resources().find(Type.NODE, node);
         mustBeNoWitness(old);
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (old.spec().master()) {
             DeleteNode.check(moment.resources(), old, operation);
             Set<NodeRole> roles = new HashSet<>(old.spec().roles());
             roles.remove(NodeRole.MASTER);
             roles.remove(NodeRole.OBSERVER);
             roles.add(NodeRole.WORKER);
-            draft.update(old, old.meta().next(), old.spec().withRoles(roles));
-            draft.expectUnchanged(Key.specPrefix(Kind.NODE));
+            builder.update(old, old.meta().next(), old.spec().withRoles(roles));
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

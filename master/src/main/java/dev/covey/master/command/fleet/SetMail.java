@@ -11,7 +11,7 @@ import dev.covey.model.MailSettings;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -38,15 +38,15 @@ public record SetMail(String cluster, OptionalLong revision, Optional<MailInput>
     @Override
     public Drafted draft(Moment moment) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().need(Type.OWN_CLUSTER, cluster);
+                moment.resources().require(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
         Optional<MailSettings> before = old.spec().mail();
         Optional<MailSettings> mail =
                 input.map(i -> i.after(before, secret -> seals.seal(old.key().specRow(), secret)));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!mail.equals(before)) {
-            draft.update(old, old.spec().with(mail));
+            builder.update(old, old.spec().with(mail));
         }
-        return Drafted.of(draft, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
+        return Drafted.of(builder, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
     }
 }

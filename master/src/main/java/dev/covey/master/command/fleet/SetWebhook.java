@@ -13,7 +13,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -46,7 +46,7 @@ public record SetWebhook(
     @Override
     public Drafted draft(Moment moment) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().need(Type.OWN_CLUSTER, cluster);
+                moment.resources().require(Type.OWN_CLUSTER, cluster);
         Expect.revision(old, revision);
         Optional<WebhookSettings> webhook =
                 target.map(
@@ -55,10 +55,10 @@ public record SetWebhook(
                                         t.host(),
                                         seals.seal(old.key().specRow(), t.sealable()),
                                         severity));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!webhook.equals(old.spec().webhook())) {
-            draft.update(old, old.spec().withWebhook(webhook));
+            builder.update(old, old.spec().withWebhook(webhook));
         }
-        return Drafted.of(draft, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
+        return Drafted.of(builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
     }
 }

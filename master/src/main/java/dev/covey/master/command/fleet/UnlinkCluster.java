@@ -11,7 +11,7 @@ import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
@@ -36,16 +36,16 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
         Expect.revision(old, revision);
         RemoteCluster remote = linked(old);
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (forget) {
-            draft.delete(old);
+            builder.delete(old);
         } else if (!remote.archived()) {
-            draft.update(old, new LinkedClusterSpec(remote.archive()));
+            builder.update(old, new LinkedClusterSpec(remote.archive()));
         }
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 
     /** Returns a cluster's link settings; throws if it is not linked. */

@@ -18,7 +18,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,7 +56,7 @@ public record ChangeElastic(
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
         Expect.revision(old, revision);
         ElasticSpec was = old.spec().elastic().orElseThrow();
         ElasticSpec asked =
@@ -87,18 +87,18 @@ public record ChangeElastic(
                                 || was.rollout().canary() != spec.rollout().canary()
                                 || changesPace(was, spec, state));
         boolean renewed = replaced || spec.version() != was.version();
-        Draft draft =
+        TransactionBuilder builder =
                 renewed
                         ? CreateElastic.following(operation, next.name(), cluster, spec)
                                 .draft(moment)
-                                .draft()
+                                .builder()
                         : moment.draft();
         if (!spec.equals(was) || !next.equals(old.meta())) {
-            draft.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
+            builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                     .update(old, next.next(), new ElasticClusterSpec(spec));
         }
         return Drafted.of(
-                draft,
+                builder,
                 renewed ? new Key(Kind.OPERATION, operation) : old.key(),
                 "name %s, version %d".formatted(next.name(), spec.version()));
     }

@@ -9,7 +9,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -47,11 +47,11 @@ public record ChangeInstance(
         }
         InstanceSpec spec = old.spec().running(running.orElse(old.spec().running()));
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
-            draft.update(old, next.next(), spec);
+            builder.update(old, next.next(), spec);
         }
         String detail = "name %s, running %s".formatted(next.name(), spec.running());
-        return Drafted.of(draft, old.key(), detail);
+        return Drafted.of(builder, old.key(), detail);
     }
 }

@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Marks an image as fully uploaded to the active master.
@@ -26,11 +26,11 @@ public record CompleteImage(String image) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        var old = moment.resources().need(Type.IMAGE, image);
-        Draft draft = moment.draft();
+        var old = moment.resources().require(Type.IMAGE, image);
+        TransactionBuilder builder = moment.draft();
         if (!old.spec().whole()) {
-            draft.update(old, old.spec().asUploaded());
+            builder.update(old, old.spec().asUploaded());
         }
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -10,7 +10,7 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,10 +67,10 @@ public record CreateElastic(
                                 secrets.after(Optional.empty(), row, seals),
                                 Optional.empty());
         EntrancePorts.mustBeFree(moment.resources(), cluster, spec, false);
-        Draft draft = following(operation, name, cluster, spec).draft(moment).draft();
-        draft.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
+        TransactionBuilder builder = following(operation, name, cluster, spec).draft(moment).builder();
+        builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                 .create(ResourceMeta.first(cluster, name, moment.now()), new ElasticClusterSpec(spec));
-        return Drafted.of(draft, new Key(Kind.OPERATION, operation), "name " + name);
+        return Drafted.of(builder, new Key(Kind.OPERATION, operation), "name " + name);
     }
 
     /** Returns the command that starts the rollout operation. */

@@ -18,7 +18,7 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
@@ -94,17 +94,17 @@ public record CreateInstance(
     }
 
     /** Keeps concurrent creations from getting the same address or conflicting constraints. */
-    private Draft expecting(Moment moment, LaunchSettings setting) {
-        Draft draft = moment.draft();
+    private TransactionBuilder expecting(Moment moment, LaunchSettings setting) {
+        TransactionBuilder builder = moment.draft();
         if (!setting.network().isEmpty()) {
-            draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
+            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                     .expectUnchanged(Key.specPrefix(Kind.NETWORK));
         } else if (!wish.together().isEmpty()) {
-            draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
+            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
         }
         return setting.keypair().isEmpty()
-                ? draft
-                : draft.expectUnchanged(Key.specPrefix(Kind.KEYPAIR));
+                ? builder
+                : builder.expectUnchanged(Key.specPrefix(Kind.KEYPAIR));
     }
 
     private LaunchSettings setting(Resources resources, Key key) {

@@ -43,7 +43,7 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
                                     "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
                                             .formatted(stack.name()));
                         });
-        drafted.draft().expectUnchanged(HeldStack.PREFIX);
+        drafted.builder().expectUnchanged(HeldStack.PREFIX);
         return drafted;
     }
 

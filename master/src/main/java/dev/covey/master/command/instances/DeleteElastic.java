@@ -9,7 +9,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
@@ -32,12 +32,12 @@ public record DeleteElastic(String cluster, OptionalLong revision) implements Co
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().need(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
         Expect.revision(old, revision);
-        Draft draft = moment.draft().delete(old);
+        TransactionBuilder builder = moment.draft().delete(old);
         moment.resources().list(Type.DOMAIN).stream()
                 .filter(domain -> domain.spec().cluster().equals(cluster))
-                .forEach(draft::delete);
-        return Drafted.of(draft, old.key(), "name " + old.name());
+                .forEach(builder::delete);
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -260,7 +260,7 @@ public record ElasticForm(
         if (member.runsInCloud()) {
             FieldChecks.that(
                     !resources
-                            .need(Type.CLOUD, member.setting().cloud())
+                            .require(Type.CLOUD, member.setting().cloud())
                             .spec()
                             .publicNetwork()
                             .isEmpty(),

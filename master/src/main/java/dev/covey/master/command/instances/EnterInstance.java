@@ -9,7 +9,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TimeOrderedIds;
 
 /**
  * Records an event and an audit entry before a command is run in an instance.
@@ -50,7 +50,7 @@ public record EnterInstance(String instance, String program) implements Command 
                         "%s runs %s in instance '%s'."
                                 .formatted(moment.actor().name(), program, in.name()));
         return Drafted.of(
-                moment.draft().event(Ordered.id(moment.now(), moment.ids()), moment.now(), event),
+                moment.draft().event(TimeOrderedIds.id(moment.now(), moment.ids()), moment.now(), event),
                 in.key(),
                 "name %s, program %s".formatted(in.name(), program));
     }

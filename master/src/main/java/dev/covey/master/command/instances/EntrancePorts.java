@@ -42,7 +42,7 @@ public final class EntrancePorts {
             if (balancer.spec().cluster().equals(cluster)) {
                 PortPlan plan =
                         new PortPlan(
-                                resources, resources.need(Type.NODE, balancer.spec().node()), "");
+                                resources, resources.require(Type.NODE, balancer.spec().node()), "");
                 wanted.stream()
                         .filter(port -> !balancer.spec().ports().contains(port))
                         .forEach(plan::free);

@@ -16,7 +16,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinSecret;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Set;
@@ -55,8 +55,8 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
     @Override
     public Drafted draft(Moment moment) {
         Resource<InstanceSpec, InstanceStatus> old =
-                moment.resources().need(Type.INSTANCE, instance);
-        Draft draft = moment.draft();
+                moment.resources().require(Type.INSTANCE, instance);
+        TransactionBuilder builder = moment.draft();
         if (!old.spec().running()) {
             JoinSecret secret = JoinSecret.generate(moment.ids()::secret);
             JoinStringSpec string =
@@ -77,9 +77,9 @@ public record InviteInstance(String instance, Writer writer, Seals seals) implem
                         case ContainerSpec container ->
                                 container.started(Crew.LINE, seals.seal(row, line));
                     };
-            draft.create(ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now()), string)
+            builder.create(ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now()), string)
                     .update(old, old.meta().next(), invited);
         }
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

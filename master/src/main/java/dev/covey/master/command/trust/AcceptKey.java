@@ -10,8 +10,8 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 
 /**
  * Accepts a node's next key alongside its current one. Rejected unless a key rotation was
@@ -34,8 +34,8 @@ public record AcceptKey(String node, String pin) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> its = moment.resources().need(Type.NODE, node);
-        Row row =
+        Resource<NodeSpec, NodeStatus> its = moment.resources().require(Type.NODE, node);
+        StoreRow row =
                 moment.resources()
                         .view()
                         .get(KeyChange.row(node))
@@ -47,10 +47,10 @@ public record AcceptKey(String node, String pin) implements Command {
                                                         + " '%s', but it is for another key. Join"
                                                                 .formatted(its.name())
                                                         + " the machine again."));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!KeyChange.isNext(moment.resources().view(), node, pin)) {
-            draft.expect(row.key(), row.modRevision()).put(new KeyChange(pin).put(node));
+            builder.expect(row.key(), row.modRevision()).put(new KeyChange(pin).put(node));
         }
-        return Drafted.of(draft, its.key(), "name " + its.name() + ", key " + pin);
+        return Drafted.of(builder, its.key(), "name " + its.name() + ", key " + pin);
     }
 }

@@ -5,7 +5,7 @@ import dev.covey.master.command.Drafted;
 import dev.covey.master.command.Moment;
 import dev.covey.master.rows.ChallengeAnswers;
 import dev.covey.model.Kind;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Publishes ACME challenge responses for all masters to serve; an empty set removes them. */
 public record AnswerChallenges(ChallengeAnswers answers) implements Command {
@@ -22,12 +22,12 @@ public record AnswerChallenges(ChallengeAnswers answers) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (answers.byToken().isEmpty()) {
-            draft.delete(ChallengeAnswers.ROW);
+            builder.delete(ChallengeAnswers.ROW);
         } else {
-            draft.put(answers.put());
+            builder.put(answers.put());
         }
-        return Drafted.of(draft, Own.cluster(moment).key(), answers.byToken().size() + " answers");
+        return Drafted.of(builder, Own.cluster(moment).key(), answers.byToken().size() + " answers");
     }
 }

@@ -9,7 +9,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Asks a node to rotate its key. It uses the current key until the new one is certified.
@@ -30,12 +30,12 @@ public record AskNewKey(String node) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> its = moment.resources().need(Type.NODE, node);
-        Draft draft = moment.draft();
+        Resource<NodeSpec, NodeStatus> its = moment.resources().require(Type.NODE, node);
+        TransactionBuilder builder = moment.draft();
         if (KeyChange.of(moment.resources().view(), node).isEmpty()) {
-            draft.expect(its.key().specRow(), its.revision());
-            draft.expectAbsent(KeyChange.row(node)).put(new KeyChange("").put(node));
+            builder.expect(its.key().specRow(), its.revision());
+            builder.expectAbsent(KeyChange.row(node)).put(new KeyChange("").put(node));
         }
-        return Drafted.of(draft, its.key(), "name " + its.name());
+        return Drafted.of(builder, its.key(), "name " + its.name());
     }
 }

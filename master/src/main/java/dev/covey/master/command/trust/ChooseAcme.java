@@ -10,7 +10,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -37,10 +37,10 @@ public record ChooseAcme(Optional<AcmeSettings> settings, OptionalLong revision)
     public Drafted draft(Moment moment) {
         Resource<OwnClusterSpec, ClusterStatus> old = Own.cluster(moment);
         Expect.revision(old, revision);
-        Draft draft = moment.draft().update(old, old.spec().withAcme(settings));
+        TransactionBuilder builder = moment.draft().update(old, old.spec().withAcme(settings));
         if (settings.isEmpty()) {
-            draft.delete(PublicCertificate.ROW);
+            builder.delete(PublicCertificate.ROW);
         }
-        return Drafted.of(draft, old.key(), settings.map(AcmeSettings::directory).orElse("none"));
+        return Drafted.of(builder, old.key(), settings.map(AcmeSettings::directory).orElse("none"));
     }
 }

@@ -74,7 +74,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                                 only.map(each -> Map.of(FROM, from, NODE, each.id()))
                                         .orElse(Map.of(FROM, from)))
                         .draft(moment);
-        started.draft().expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         return started;
     }
 

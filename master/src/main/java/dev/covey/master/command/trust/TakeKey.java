@@ -10,9 +10,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
@@ -34,20 +34,20 @@ public record TakeKey(String node) implements Command {
 
     @Override
     public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> its = moment.resources().need(Type.NODE, node);
-        View view = moment.resources().view();
-        Draft draft = moment.draft();
-        Optional<Row> row = view.get(KeyChange.row(node));
+        Resource<NodeSpec, NodeStatus> its = moment.resources().require(Type.NODE, node);
+        StoreView view = moment.resources().view();
+        TransactionBuilder builder = moment.draft();
+        Optional<StoreRow> row = view.get(KeyChange.row(node));
         ObservedCertificates.of(view, node)
                 .own()
                 .map(ObservedCertificates.Item::keyPin)
                 .filter(pin -> KeyChange.isNext(view, node, pin))
                 .ifPresent(
                         pin -> {
-                            draft.update(its, its.spec().withKeyPin(pin));
-                            draft.expect(row.orElseThrow().key(), row.get().modRevision());
-                            draft.delete(row.get().key());
+                            builder.update(its, its.spec().withKeyPin(pin));
+                            builder.expect(row.orElseThrow().key(), row.get().modRevision());
+                            builder.delete(row.get().key());
                         });
-        return Drafted.of(draft, its.key(), "name " + its.name());
+        return Drafted.of(builder, its.key(), "name " + its.name());
     }
 }

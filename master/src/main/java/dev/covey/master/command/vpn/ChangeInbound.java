@@ -12,7 +12,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -43,18 +43,18 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
         Expect.unlocked(moment.resources());
         InboundSpec spec = spec(moment, old);
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (spec.equals(old.spec()) && next.equals(old.meta())) {
-            return Drafted.of(draft, old.key(), "nothing");
+            return Drafted.of(builder, old.key(), "nothing");
         }
         if (!spec.route().equals(old.spec().route())) {
-            References.route(draft, moment.resources(), spec.route());
+            References.route(builder, moment.resources(), spec.route());
         }
         if (spec.port() != old.spec().port()) {
-            draft.expectUnchanged(Key.specPrefix(Kind.INBOUND));
+            builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
-        draft.update(old, next.next(), spec);
-        return Drafted.of(draft, old.key(), "name " + next.name() + changes(old.spec(), spec));
+        builder.update(old, next.next(), spec);
+        return Drafted.of(builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
     }
 
     /** Names the changed settings for the audit log. Keys never change here. */
@@ -88,7 +88,7 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
         if (port == was) {
             return was;
         }
-        var node = moment.resources().need(Type.NODE, old.spec().node());
+        var node = moment.resources().require(Type.NODE, old.spec().node());
         return new PortPlan(moment.resources(), node, old.id()).free(port);
     }
 }

@@ -11,7 +11,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -46,10 +46,10 @@ public record ChangeRoute(
         Expect.unlocked(moment.resources());
         RouteSpec spec = new RouteSpec(algorithm.orElse(old.spec().algorithm()));
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
-            draft.update(old, next.next(), spec);
+            builder.update(old, next.next(), spec);
         }
-        return Drafted.of(draft, old.key(), "name " + next.name());
+        return Drafted.of(builder, old.key(), "name " + next.name());
     }
 }

@@ -10,7 +10,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
@@ -50,10 +50,10 @@ public record ChangeUser(String user, OptionalLong revision, UserInput input) im
                         was.subscriptionHash());
         ResourceMeta meta = old.meta();
         ResourceMeta next = input.labels().of(meta.named(input.name().orElse(meta.name())));
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(was) || !next.equals(meta)) {
-            draft.update(old, next.next(), spec);
+            builder.update(old, next.next(), spec);
         }
-        return Drafted.of(draft, old.key(), "name " + next.name());
+        return Drafted.of(builder, old.key(), "name " + next.name());
     }
 }

@@ -16,7 +16,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
 /**
@@ -54,13 +54,13 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
         int port = input.port().map(ports::free).orElseGet(ports::next);
         ResourceMeta meta = moment.fresh(input.name().orElseThrow());
         Key key = new Key(Kind.INBOUND, meta.id());
-        Draft draft = moment.draft();
-        draft.expect(on.key().specRow(), on.revision());
-        draft.expectUnchanged(Key.specPrefix(Kind.INBOUND));
+        TransactionBuilder builder = moment.draft();
+        builder.expect(on.key().specRow(), on.revision());
+        builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         InboundSpec spec = spec(moment, on.id(), key, port);
-        References.route(draft, moment.resources(), spec.route());
-        draft.create(input.labels().of(meta), spec);
-        return Drafted.of(draft, key, "name " + meta.name() + ", node " + on.name());
+        References.route(builder, moment.resources(), spec.route());
+        builder.create(input.labels().of(meta), spec);
+        return Drafted.of(builder, key, "name " + meta.name() + ", node " + on.name());
     }
 
     private InboundSpec spec(Moment moment, String nodeId, Key key, int port) {

@@ -11,9 +11,9 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +30,8 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
      * Skips user numbers that may have been assigned after the restored state. Workers may still
      * report traffic for them, which must not be charged to new users.
      */
-    public static void leap(View view, Draft draft) {
-        draft.put(LAST_NUMBER, Json.utf8(Long.toString(last(view) + LEAP)));
+    public static void leap(StoreView view, TransactionBuilder builder) {
+        builder.put(LAST_NUMBER, Json.utf8(Long.toString(last(view) + LEAP)));
     }
 
     @Override
@@ -55,15 +55,15 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
         FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
         ResourceMeta meta = moment.fresh(input.name().orElseThrow());
         Key key = new Key(Kind.USER, meta.id());
-        Draft draft = moment.draft();
-        Optional<Row> last = moment.resources().view().get(LAST_NUMBER);
+        TransactionBuilder builder = moment.draft();
+        Optional<StoreRow> last = moment.resources().view().get(LAST_NUMBER);
         long number = last(moment.resources().view()) + 1;
-        draft.expect(LAST_NUMBER, last.map(Row::modRevision).orElse(0L));
-        draft.put(LAST_NUMBER, Json.utf8(Long.toString(number)));
+        builder.expect(LAST_NUMBER, last.map(StoreRow::modRevision).orElse(0L));
+        builder.put(LAST_NUMBER, Json.utf8(Long.toString(number)));
         Subscription secrets = Subscription.make(key, seals, moment.ids());
-        draft.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), meta.id()));
-        draft.create(input.labels().of(meta), spec(moment, number, secrets));
-        return Drafted.of(draft, key, "name " + meta.name());
+        builder.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), meta.id()));
+        builder.create(input.labels().of(meta), spec(moment, number, secrets));
+        return Drafted.of(builder, key, "name " + meta.name());
     }
 
     private UserSpec spec(Moment moment, long number, Subscription secrets) {
@@ -80,7 +80,7 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
                 secrets.hash());
     }
 
-    private static long last(View view) {
+    private static long last(StoreView view) {
         return view.get(LAST_NUMBER)
                 .map(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
                 .orElse(0L);

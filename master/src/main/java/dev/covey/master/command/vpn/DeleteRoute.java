@@ -13,7 +13,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.OptionalLong;
@@ -50,14 +50,14 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
                 moment.resources().list(Type.INBOUND).stream()
                         .filter(i -> i.spec().route().equals(old.id()))
                         .toList();
-        Draft draft = moment.draft();
-        members.stream().limit(MOST_AT_ONCE).forEach(i -> draft.update(i, i.spec().inRoute("")));
+        TransactionBuilder builder = moment.draft();
+        members.stream().limit(MOST_AT_ONCE).forEach(i -> builder.update(i, i.spec().inRoute("")));
         String detail = "name " + old.name() + ", inbounds " + members.size();
         if (members.size() > MOST_AT_ONCE) {
-            return Drafted.of(draft, old.key(), detail).part();
+            return Drafted.of(builder, old.key(), detail).part();
         }
-        draft.delete(old).expectUnchanged(Key.specPrefix(Kind.INBOUND));
-        return Drafted.of(draft, old.key(), detail);
+        builder.delete(old).expectUnchanged(Key.specPrefix(Kind.INBOUND));
+        return Drafted.of(builder, old.key(), detail);
     }
 
     /** Rejects deleting a route that an elastic cluster needs for new inbounds. */

@@ -9,7 +9,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Sets the usage of a user to 0: what is counted so far no longer counts against the limit.
@@ -34,10 +34,10 @@ public record ResetUsage(String user) implements Command {
         UserSpec was = old.spec();
         long counted = Counter.of(moment.resources().view(), was.number()).weighted();
         UserSpec spec = was.withUsageOffset(counted);
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!spec.equals(was)) {
-            draft.update(old, spec);
+            builder.update(old, spec);
         }
-        return Drafted.of(draft, old.key(), "usage at " + counted + " bytes");
+        return Drafted.of(builder, old.key(), "usage at " + counted + " bytes");
     }
 }

@@ -10,7 +10,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Gives a user a new credential and a new subscription token; the old ones stop working.
@@ -35,10 +35,10 @@ public record RevokeUser(String user, Seals seals) implements Command {
         UserSpec was = old.spec();
         Subscription secrets = Subscription.make(old.key(), seals, moment.ids());
         UserSpec spec = was.withSecrets(secrets.credential(), secrets.token(), secrets.hash());
-        Draft draft = moment.draft();
-        draft.update(old, spec);
-        draft.delete(SecretIndex.SUBSCRIPTION.row(was.subscriptionHash()));
-        draft.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), old.id()));
-        return Drafted.of(draft, old.key(), "name " + old.name());
+        TransactionBuilder builder = moment.draft();
+        builder.update(old, spec);
+        builder.delete(SecretIndex.SUBSCRIPTION.row(was.subscriptionHash()));
+        builder.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), old.id()));
+        return Drafted.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -5,7 +5,7 @@ import dev.covey.model.Key;
 import dev.covey.model.SealedSecret;
 import dev.covey.pki.keys.UuidGenerator;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 
 /**
  * The secrets of one user: the credential of the cores and the token of the subscription. They are
@@ -18,7 +18,7 @@ import dev.covey.runtime.ids.Ids;
 public record Subscription(SealedSecret credential, SealedSecret token, String hash) {
 
     /** New secrets for a user. */
-    public static Subscription make(Key user, Seals seals, Ids ids) {
+    public static Subscription make(Key user, Seals seals, IdGenerator ids) {
         String token = new BearerTokens(ids::secret).subscription();
         return new Subscription(
                 seals.seal(user.specRow(), UuidGenerator.generate(ids::secret)),

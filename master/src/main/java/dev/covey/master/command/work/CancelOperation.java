@@ -9,7 +9,7 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Asks an operation to stop; it does so before its next step.
@@ -43,10 +43,10 @@ public record CancelOperation(String operation) implements Command {
                     "ended",
                     "Expected an operation that runs, but '" + old.name() + "' has ended.");
         }
-        Draft draft = moment.draft();
+        TransactionBuilder builder = moment.draft();
         if (!was.cancelled()) {
-            draft.update(old, was.asCancelled());
+            builder.update(old, was.asCancelled());
         }
-        return Drafted.of(draft, old.key(), was.type() + " " + was.subject());
+        return Drafted.of(builder, old.key(), was.type() + " " + was.subject());
     }
 }

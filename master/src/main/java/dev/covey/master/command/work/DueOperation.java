@@ -2,8 +2,8 @@ package dev.covey.master.command.work;
 
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
@@ -27,13 +27,13 @@ public record DueOperation(String type, String subject, Map<String, String> para
      *
      * @param cause determines the id
      */
-    public Draft begin(Situation situation, String cause) {
+    public TransactionBuilder begin(ReconcileContext context, String cause) {
         byte[] all = (type + " " + cause).getBytes(StandardCharsets.UTF_8);
         String id = UUID.nameUUIDFromBytes(all).toString();
-        return situation
-                .draft()
+        return context
+                .newTransaction()
                 .create(
-                        ResourceMeta.first(id, type + "-" + id.substring(0, 8), situation.time()),
+                        ResourceMeta.first(id, type + "-" + id.substring(0, 8), context.time()),
                         OperationSpec.of(type, subject, "schedule", parameters));
     }
 }

@@ -16,8 +16,8 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.RandomText;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
         Resources resources = moment.resources();
         Expect.unlocked(resources);
         Resource<NodeSpec, NodeStatus> to = resources.find(Type.NODE, node);
-        Resource<NodeSpec, NodeStatus> old = resources.need(Type.NODE, from);
+        Resource<NodeSpec, NodeStatus> old = resources.require(Type.NODE, from);
         check(to);
         ResourceMeta meta =
                 ResourceMeta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), moment.now());
@@ -69,16 +69,16 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
                         1,
                         false,
                         Optional.of(confirmation));
-        Draft draft = moment.draft().create(meta, spec);
-        draft.expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        TransactionBuilder builder = moment.draft().create(meta, spec);
+        builder.expectUnchanged(Key.specPrefix(Kind.OPERATION));
         String text =
                 "A master swap from '%s' to '%s' was requested. Operation '%s' waits for its code."
                         .formatted(old.name(), to.name(), meta.name());
-        draft.event(
-                Ordered.id(moment.now(), moment.ids()),
+        builder.event(
+                TimeOrderedIds.id(moment.now(), moment.ids()),
                 moment.now(),
                 new EventSpec(EventSpec.Severity.WARNING, "master_swap", key.toString(), text));
-        return Drafted.of(draft, key, spec.subject());
+        return Drafted.of(builder, key, spec.subject());
     }
 
     private static void check(Resource<NodeSpec, NodeStatus> to) {

@@ -12,12 +12,12 @@ import dev.covey.model.UserStatus;
 import dev.covey.model.UserStatus.State;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -44,71 +44,71 @@ public final class AccessController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.USER));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.USER));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.USER);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return Counter.number(change.key())
                 .map(number -> Optional.ofNullable(limited.get(number)).stream().toList())
                 .orElseGet(() -> List.of(change.id()));
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<Resource<UserSpec, UserStatus>> user = situation.resources().get(Type.USER, key);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<Resource<UserSpec, UserStatus>> user = context.resources().get(Type.USER, key);
         if (user.isEmpty()) {
             limited.values().remove(key);
         }
-        return user.map(u -> plan(u, situation)).orElse(Plan.NOTHING);
+        return user.map(u -> plan(u, context)).orElse(ReconcilePlan.NOTHING);
     }
 
-    private Plan plan(Resource<UserSpec, UserStatus> user, Situation situation) {
+    private ReconcilePlan plan(Resource<UserSpec, UserStatus> user, ReconcileContext context) {
         UserSpec spec = user.spec();
         if (spec.dataLimitBytes() > 0) {
             limited.put(spec.number(), user.id());
         } else {
             limited.remove(spec.number());
         }
-        State now = judge(spec, situation);
-        Plan plan =
+        State now = judge(spec, context);
+        ReconcilePlan plan =
                 user.status().filter(s -> s.state() == now).isPresent()
-                        ? Plan.NOTHING
-                        : write(user, now, situation);
+                        ? ReconcilePlan.NOTHING
+                        : write(user, now, context);
         return spec.expiresAt()
-                .filter(at -> situation.time().isBefore(at))
-                .map(at -> plan.lookingAgain(Duration.between(situation.time(), at)))
+                .filter(at -> context.time().isBefore(at))
+                .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
                 .orElse(plan);
     }
 
-    private static State judge(UserSpec spec, Situation situation) {
+    private static State judge(UserSpec spec, ReconcileContext context) {
         if (!spec.enabled()) {
             return State.DISABLED;
         }
-        if (spec.expiresAt().filter(at -> !situation.time().isBefore(at)).isPresent()) {
+        if (spec.expiresAt().filter(at -> !context.time().isBefore(at)).isPresent()) {
             return State.EXPIRED;
         }
         boolean over =
                 spec.dataLimitBytes() > 0
-                        && Counter.of(situation.view(), spec.number()).used(spec.usedOffsetBytes())
+                        && Counter.of(context.view(), spec.number()).used(spec.usedOffsetBytes())
                                 >= spec.dataLimitBytes();
         return over ? State.LIMITED : State.ACTIVE;
     }
 
-    private static Plan write(Resource<UserSpec, UserStatus> user, State now, Situation situation) {
-        Draft draft = situation.draft();
-        draft.status(user.key(), new UserStatus(now, situation.time()));
+    private static ReconcilePlan write(Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(user.key(), new UserStatus(now, context.time()));
         String subject = user.key().toString();
         switch (now) {
             case LIMITED ->
-                    situation.event(
-                            draft,
+                    context.event(
+                            builder,
                             new EventSpec(
                                     Severity.NOTICE,
                                     "user_limited",
@@ -116,8 +116,8 @@ public final class AccessController implements Controller {
                                     "User '%s' has used up the data limit."
                                             .formatted(user.name())));
             case EXPIRED ->
-                    situation.event(
-                            draft,
+                    context.event(
+                            builder,
                             new EventSpec(
                                     Severity.NOTICE,
                                     "user_expired",
@@ -125,6 +125,6 @@ public final class AccessController implements Controller {
                                     "User '%s' has expired.".formatted(user.name())));
             case ACTIVE, DISABLED -> {}
         }
-        return Plan.of(draft, user.name() + " is " + EnumNames.of(now));
+        return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(now));
     }
 }

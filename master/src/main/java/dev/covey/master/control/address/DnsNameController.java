@@ -15,15 +15,15 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -62,14 +62,14 @@ public final class DnsNameController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(PublishedName.ROW));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(PublishedName.ROW));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         Set<String> keys = new TreeSet<>(Set.of(PublishedName.ROW));
-        view.list(PublishedName.ROW).stream().map(Row::key).forEach(keys::add);
+        view.list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
         new Resources(view)
                 .list(Type.CLUSTER).stream()
                         .filter(c -> c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
@@ -78,27 +78,27 @@ public final class DnsNameController implements Controller {
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<PublishedName> row = PublishedName.of(situation.view(), key);
-        Resources resources = new Resources(situation.glance());
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<PublishedName> row = PublishedName.of(context.view(), key);
+        Resources resources = new Resources(context.untrackedView());
         Optional<DnsName> own =
                 resources.ownCluster().flatMap(c -> c.spec().stableAddress().dnsName());
         Optional<Goal> goal = own.flatMap(name -> goal(key, name, resources, row));
         if (goal.isEmpty()) {
             return row.isEmpty()
-                    ? Plan.NOTHING
-                    : Plan.of(situation.draft().delete(key), "a name is kept up to date no longer");
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
         }
         Optional<PublishedName> same = row.filter(told -> isOf(told, goal.get().name()));
         return same.filter(told -> told.addresses().equals(goal.get().addresses()))
-                .filter(told -> told.told() || told.epoch().equals(situation.epoch()))
-                .map(told -> goOn(key, told, situation))
-                .orElseGet(() -> begin(key, goal.get(), row, situation));
+                .filter(told -> told.told() || told.epoch().equals(context.epoch()))
+                .map(told -> goOn(key, told, context))
+                .orElseGet(() -> begin(key, goal.get(), row, context));
     }
 
     /** Returns the desired record; empty if there is nothing to publish or remove. */
@@ -169,8 +169,8 @@ public final class DnsNameController implements Controller {
                 .findFirst();
     }
 
-    private static Plan begin(
-            String key, Goal goal, Optional<PublishedName> row, Situation situation) {
+    private static ReconcilePlan begin(
+            String key, Goal goal, Optional<PublishedName> row, ReconcileContext context) {
         long number = row.map(told -> told.number() + 1).orElse(0L);
         String problem = row.map(PublishedName::problem).orElse("");
         PublishedName next =
@@ -178,48 +178,48 @@ public final class DnsNameController implements Controller {
                         goal.name().name(),
                         goal.name().server().toString(),
                         goal.addresses(),
-                        situation.epoch(),
+                        context.epoch(),
                         number,
                         false,
                         problem);
         String why = "'%s' should point to %s".formatted(next.name(), next.addresses());
-        return write(key, next, situation, why).with(publish(key, next));
+        return write(key, next, context, why).with(publish(key, next));
     }
 
-    private static Plan goOn(String key, PublishedName told, Situation situation) {
+    private static ReconcilePlan goOn(String key, PublishedName told, ReconcileContext context) {
         if (told.told()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
-        for (News news : situation.news()) {
-            if (news.effect().equals(publish(key, told))) {
-                if (news instanceof News.Done) {
+        for (EffectUpdate update : context.news()) {
+            if (update.effect().equals(publish(key, told))) {
+                if (update instanceof EffectUpdate.Done) {
                     return write(
-                            key, told.taken(), situation, "the DNS server accepted the update");
+                            key, told.taken(), context, "the DNS server accepted the update");
                 }
-                if (news instanceof News.Failed(var _, var problem)) {
-                    return failed(key, told, problem.message(), situation);
+                if (update instanceof EffectUpdate.Failed(var _, var problem)) {
+                    return failed(key, told, problem.message(), context);
                 }
             }
         }
-        return Plan.NOTHING.with(publish(key, told));
+        return ReconcilePlan.NOTHING.with(publish(key, told));
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
-    private static Plan failed(String key, PublishedName told, String why, Situation situation) {
-        Draft draft = situation.draft().put(key, Json.bytes(told.failed(why)));
+    private static ReconcilePlan failed(String key, PublishedName told, String why, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(told.failed(why)));
         if (!told.problem().equals(why)) {
             String text =
                     "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
-            situation.event(draft, new EventSpec(Severity.WARNING, "dns_name", "", text));
+            context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
         }
-        return Plan.of(draft, "the DNS update failed").lookingAgain(AGAIN);
+        return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
     }
 
     private static PublishEffect publish(String key, PublishedName told) {
         return new PublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
     }
 
-    private static Plan write(String key, PublishedName row, Situation situation, String why) {
-        return Plan.of(situation.draft().put(key, Json.bytes(row)), why);
+    private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(key, Json.bytes(row)), why);
     }
 }

@@ -9,14 +9,14 @@ import dev.covey.model.Kind;
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -46,47 +46,47 @@ public final class VirtualIpController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(HeldAddress.ROW));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(HeldAddress.ROW));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(HeldAddress.ROW);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(HeldAddress.ROW);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<HeldAddress> row = HeldAddress.of(situation.view());
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<HeldAddress> row = HeldAddress.of(context.view());
         Optional<VirtualIp> wanted =
-                new Resources(situation.glance())
+                new Resources(context.untrackedView())
                         .ownCluster()
                         .flatMap(c -> c.spec().stableAddress().virtualIp());
         if (wanted.isEmpty()) {
             return row.filter(held -> held.ip().isPresent())
-                    .map(held -> write(held.ended(), situation, "there is no virtual IP any more"))
-                    .orElse(Plan.NOTHING);
+                    .map(held -> write(held.ended(), context, "there is no virtual IP any more"))
+                    .orElse(ReconcilePlan.NOTHING);
         }
-        return row.filter(held -> held.epoch().equals(situation.epoch()))
+        return row.filter(held -> held.epoch().equals(context.epoch()))
                 .filter(held -> held.ip().equals(wanted))
-                .map(held -> goOn(held, situation))
-                .orElseGet(() -> begin(wanted.get(), row, situation));
+                .map(held -> goOn(held, context))
+                .orElseGet(() -> begin(wanted.get(), row, context));
     }
 
-    private Plan begin(VirtualIp ip, Optional<HeldAddress> before, Situation situation) {
-        String epoch = situation.epoch();
+    private ReconcilePlan begin(VirtualIp ip, Optional<HeldAddress> before, ReconcileContext context) {
+        String epoch = context.epoch();
         boolean waits = before.filter(this::mayBeElsewhere).isPresent();
         int attempt =
                 before.filter(held -> held.epoch().equals(epoch))
                         .map(held -> held.attempt() + 1)
                         .orElse(0);
         HeldAddress next = new HeldAddress(Optional.of(ip), self, epoch, waits, attempt, false, "");
-        return write(next, situation, "this machine is to hold " + ip.address()).with(hold(next));
+        return write(next, context, "this machine is to hold " + ip.address()).with(hold(next));
     }
 
     /** Returns whether another machine held the address last, or its lease may not have expired. */
@@ -94,43 +94,43 @@ public final class VirtualIpController implements Controller {
         return !last.node().equals(self) || (last.waits() && !last.held());
     }
 
-    private static Plan goOn(HeldAddress held, Situation situation) {
-        for (News news : situation.news().reversed()) {
-            if (!news.effect().equals(hold(held))) {
+    private static ReconcilePlan goOn(HeldAddress held, ReconcileContext context) {
+        for (EffectUpdate update : context.news().reversed()) {
+            if (!update.effect().equals(hold(held))) {
                 continue; // stale update for an earlier address or attempt
             }
-            return switch (news) {
-                case News.Progress _ -> taken(held, situation);
-                case News.Failed(var _, var problem) -> failed(held, problem.message(), situation);
-                case News.Done _ -> failed(held, "The address was released.", situation);
+            return switch (update) {
+                case EffectUpdate.Progress _ -> taken(held, context);
+                case EffectUpdate.Failed(var _, var problem) -> failed(held, problem.message(), context);
+                case EffectUpdate.Done _ -> failed(held, "The address was released.", context);
             };
         }
-        return Plan.NOTHING.with(hold(held));
+        return ReconcilePlan.NOTHING.with(hold(held));
     }
 
-    private static Plan taken(HeldAddress held, Situation situation) {
+    private static ReconcilePlan taken(HeldAddress held, ReconcileContext context) {
         return held.held()
-                ? Plan.NOTHING
-                : write(held.taken(), situation, "this machine holds the virtual IP");
+                ? ReconcilePlan.NOTHING
+                : write(held.taken(), context, "this machine holds the virtual IP");
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
-    private static Plan failed(HeldAddress held, String why, Situation situation) {
+    private static ReconcilePlan failed(HeldAddress held, String why, ReconcileContext context) {
         HeldAddress next = held.failed(why);
-        Draft draft = situation.draft().put(HeldAddress.ROW, Json.bytes(next));
+        TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
         if (!held.problem().equals(why)) {
             String address = held.ip().map(VirtualIp::address).orElse("");
             String text = "The active master does not hold %s. %s".formatted(address, why);
-            situation.event(draft, new EventSpec(Severity.WARNING, "virtual_ip", "", text));
+            context.event(builder, new EventSpec(Severity.WARNING, "virtual_ip", "", text));
         }
-        return Plan.of(draft, "the virtual IP is not held").lookingAgain(AGAIN);
+        return ReconcilePlan.of(builder, "the virtual IP is not held").withRequeueAfter(AGAIN);
     }
 
     private static HoldEffect hold(HeldAddress held) {
         return new HoldEffect(held.ip().orElseThrow(), held.waits(), held.attempt());
     }
 
-    private static Plan write(HeldAddress row, Situation situation, String why) {
-        return Plan.of(situation.draft().put(HeldAddress.ROW, Json.bytes(row)), why);
+    private static ReconcilePlan write(HeldAddress row, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
     }
 }

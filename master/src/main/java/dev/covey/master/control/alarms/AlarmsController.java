@@ -12,15 +12,15 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -62,110 +62,110 @@ public final class AlarmsController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(ROW));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(ROW));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(ROW);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(ROW);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<Row> row = situation.view().get(ROW);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<StoreRow> row = context.view().get(ROW);
         Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster =
-                new Resources(situation.glance())
+                new Resources(context.untrackedView())
                         .ownCluster()
                         .filter(c -> c.spec().mail().isPresent());
         if (cluster.isEmpty()) {
             return row.isEmpty()
-                    ? Plan.NOTHING
-                    : Plan.of(situation.draft().delete(ROW), "alarms are mailed no longer");
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "alarms are mailed no longer");
         }
         return row.map(r -> Json.read(r.value(), Round.class))
-                .map(round -> plan(round, cluster.get(), situation))
-                .orElseGet(() -> write(begun(situation), situation, "alarms are mailed"));
+                .map(round -> plan(round, cluster.get(), context))
+                .orElseGet(() -> write(begun(context), context, "alarms are mailed"));
     }
 
     /** Returns a cursor positioned at the newest event. */
-    private static Round begun(Situation situation) {
-        List<Row> events = situation.glance().list(EVENTS);
+    private static Round begun(ReconcileContext context) {
+        List<StoreRow> events = context.untrackedView().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
-        return new Round(newest, "", "", situation.time(), false);
+        return new Round(newest, "", "", context.time(), false);
     }
 
-    private static Plan plan(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
+    private static ReconcilePlan plan(
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         if (round.isUnderWay()) {
-            return goOn(round, cluster, situation);
+            return goOn(round, cluster, context);
         }
-        List<Resource<EventSpec, NoStatus>> alarms = alarms(round, situation);
+        List<Resource<EventSpec, NoStatus>> alarms = alarms(round, context);
         if (alarms.isEmpty()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
         Instant due = alarms.getFirst().meta().createdAt().plus(GATHERED);
         Instant from = due.isAfter(round.restsUntil()) ? due : round.restsUntil();
-        if (situation.time().isBefore(from)) {
-            return Plan.later(Duration.between(situation.time(), from).plusMillis(1));
+        if (context.time().isBefore(from)) {
+            return ReconcilePlan.later(Duration.between(context.time(), from).plusMillis(1));
         }
-        Instant settled = situation.time().minus(SETTLED);
+        Instant settled = context.time().minus(SETTLED);
         String last =
                 alarms.stream()
                         .filter(alarm -> !alarm.meta().createdAt().isAfter(settled))
                         .map(alarm -> alarm.key().specRow())
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
-        Round next = round.sending(last, situation.epoch());
-        return write(next, situation, alarms.size() + " alarms are to be mailed")
-                .with(letter(next, cluster, situation));
+        Round next = round.sending(last, context.epoch());
+        return write(next, context, alarms.size() + " alarms are to be mailed")
+                .with(letter(next, cluster, context));
     }
 
-    private static Plan goOn(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
-        for (News news : situation.news()) {
-            if (news instanceof News.Done) {
+    private static ReconcilePlan goOn(
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        for (EffectUpdate update : context.news()) {
+            if (update instanceof EffectUpdate.Done) {
                 return write(
-                        round.sent(situation.time().plus(REST)), situation, "alarms were mailed");
+                        round.sent(context.time().plus(REST)), context, "alarms were mailed");
             }
-            if (news instanceof News.Failed(var _, var problem)) {
-                return failed(round, problem.message(), situation);
+            if (update instanceof EffectUpdate.Failed(var _, var problem)) {
+                return failed(round, problem.message(), context);
             }
         }
-        MailEffect letter = letter(round, cluster, situation);
-        return round.epoch().equals(situation.epoch())
-                ? Plan.NOTHING.with(letter)
+        MailEffect letter = letter(round, cluster, context);
+        return round.epoch().equals(context.epoch())
+                ? ReconcilePlan.NOTHING.with(letter)
                 : write(
-                                round.sending(round.sending(), situation.epoch()),
-                                situation,
+                                round.sending(round.sending(), context.epoch()),
+                                context,
                                 "alarms are mailed again: whether they were is not known")
                         .with(letter);
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static Plan failed(Round round, String why, Situation situation) {
-        Draft draft = situation.draft();
-        draft.put(ROW, Json.bytes(round.failed(situation.time().plus(AGAIN_AFTER_FAILURE))));
+    private static ReconcilePlan failed(Round round, String why, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        builder.put(ROW, Json.bytes(round.failed(context.time().plus(AGAIN_AFTER_FAILURE))));
         if (!round.failing()) {
             String text = "Alarms cannot be mailed. " + why;
-            situation.event(draft, new EventSpec(Severity.WARNING, "mail_failed", "", text));
+            context.event(builder, new EventSpec(Severity.WARNING, "mail_failed", "", text));
         }
-        return Plan.of(draft, "alarms could not be mailed").lookingAgain(AGAIN_AFTER_FAILURE);
+        return ReconcilePlan.of(builder, "alarms could not be mailed").withRequeueAfter(AGAIN_AFTER_FAILURE);
     }
 
-    private static Plan write(Round round, Situation situation, String why) {
-        return Plan.of(situation.draft().put(ROW, Json.bytes(round)), why);
+    private static ReconcilePlan write(Round round, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(round)), why);
     }
 
     /** Returns unsent alarms, oldest first; while an email is in flight, only those in it. */
-    private static List<Resource<EventSpec, NoStatus>> alarms(Round round, Situation situation) {
-        Resources resources = new Resources(situation.glance());
-        return situation.glance().list(EVENTS, round.mailed(), MOST_EVENTS).stream()
+    private static List<Resource<EventSpec, NoStatus>> alarms(Round round, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        return context.untrackedView().list(EVENTS, round.mailed(), MOST_EVENTS).stream()
                 .filter(row -> !round.isUnderWay() || row.key().compareTo(round.sending()) <= 0)
                 .flatMap(row -> resources.get(Type.EVENT, row.id()).stream())
                 .filter(event -> event.spec().severity() == Severity.ALARM)
@@ -173,7 +173,7 @@ public final class AlarmsController implements Controller {
     }
 
     private static MailEffect letter(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
-        return new MailEffect(ROW, Digest.of(alarms(round, situation), cluster));
+            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        return new MailEffect(ROW, Digest.of(alarms(round, context), cluster));
     }
 }

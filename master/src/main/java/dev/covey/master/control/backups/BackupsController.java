@@ -6,13 +6,13 @@ import dev.covey.model.BackupSchedule;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -40,34 +40,34 @@ public final class BackupsController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.creation(Kind.OPERATION));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        SaveRecord saved = SaveRecord.of(new Resources(situation.glance()));
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        SaveRecord saved = SaveRecord.of(new Resources(context.untrackedView()));
         Duration left =
-                saved.next().map(due -> Duration.between(situation.time(), due)).orElse(OFTEN);
+                saved.next().map(due -> Duration.between(context.time(), due)).orElse(OFTEN);
         if (left.isPositive()) {
-            return Plan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
+            return ReconcilePlan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
         }
         BackupSchedule schedule = saved.schedule().orElseThrow();
-        return Plan.of(begin(schedule, saved.next().orElseThrow(), situation), "a backup is due");
+        return ReconcilePlan.of(begin(schedule, saved.next().orElseThrow(), context), "a backup is due");
     }
 
-    private static Draft begin(BackupSchedule schedule, Instant due, Situation situation) {
+    private static TransactionBuilder begin(BackupSchedule schedule, Instant due, ReconcileContext context) {
         return new DueOperation(BackupSchedule.OPERATION, schedule.to(), Map.of())
-                .begin(situation, "due " + due);
+                .begin(context, "due " + due);
     }
 }

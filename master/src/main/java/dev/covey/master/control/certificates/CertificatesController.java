@@ -10,12 +10,12 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -42,26 +42,26 @@ public final class CertificatesController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(CertificateWarnings.PREFIX));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(CertificateWarnings.PREFIX));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.list(ObservedCertificates.PREFIX).stream().map(row -> row.id()).toList();
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(change.id());
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        ObservedCertificates held = ObservedCertificates.of(situation.view(), key);
-        Instant now = situation.time();
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        ObservedCertificates held = ObservedCertificates.of(context.view(), key);
+        Instant now = context.time();
         boolean ready =
-                situation
+                context
                         .resources()
                         .get(Type.NODE, key)
                         .flatMap(node -> node.status())
@@ -74,24 +74,24 @@ public final class CertificatesController implements Controller {
                                 .map(item -> warning(held.name(), item))
                                 .toList()
                         : List.of();
-        Draft draft = situation.draft();
-        write(draft, situation.view(), key, warnings);
-        Plan plan = draft.isEmpty() ? Plan.NOTHING : Plan.of(draft, warnings.size() + " warnings");
+        TransactionBuilder builder = context.newTransaction();
+        write(builder, context.view(), key, warnings);
+        ReconcilePlan plan = builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, warnings.size() + " warnings");
         return held.items().stream()
                 .map(Validity::soon)
                 .filter(now::isBefore)
                 .min(Comparator.naturalOrder())
-                .map(next -> plan.lookingAgain(Duration.between(now, next).plusMillis(1)))
+                .map(next -> plan.withRequeueAfter(Duration.between(now, next).plusMillis(1)))
                 .orElse(plan);
     }
 
-    private static void write(Draft draft, View view, String node, List<String> warnings) {
+    private static void write(TransactionBuilder builder, StoreView view, String node, List<String> warnings) {
         var row = view.get(CertificateWarnings.row(node));
         CertificateWarnings now = new CertificateWarnings(warnings);
         if (warnings.isEmpty()) {
-            row.ifPresent(there -> draft.delete(there.key()));
+            row.ifPresent(there -> builder.delete(there.key()));
         } else if (row.filter(r -> Arrays.equals(r.value(), Json.bytes(now))).isEmpty()) {
-            draft.put(now.put(node));
+            builder.put(now.put(node));
         }
     }
 

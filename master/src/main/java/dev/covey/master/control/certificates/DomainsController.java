@@ -7,13 +7,13 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -38,43 +38,43 @@ public final class DomainsController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.creation(Kind.OPERATION));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.DOMAIN);
     }
 
     /** Requeues all domains, since there are few. */
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Resources now = new Resources(situation.glance());
-        return now.get(Type.DOMAIN, key)
-                .map(domain -> plan(DomainRecord.of(now, domain), situation))
-                .orElse(Plan.NOTHING);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        return resources.get(Type.DOMAIN, key)
+                .map(domain -> plan(DomainRecord.of(resources, domain), context))
+                .orElse(ReconcilePlan.NOTHING);
     }
 
-    private static Plan plan(DomainRecord orders, Situation situation) {
+    private static ReconcilePlan plan(DomainRecord orders, ReconcileContext context) {
         Duration left =
-                orders.next().map(due -> Duration.between(situation.time(), due)).orElse(OFTEN);
+                orders.next().map(due -> Duration.between(context.time(), due)).orElse(OFTEN);
         return left.isPositive()
-                ? Plan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN)
-                : Plan.of(order(orders, situation), "a certificate is due");
+                ? ReconcilePlan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN)
+                : ReconcilePlan.of(order(orders, context), "a certificate is due");
     }
 
-    private static Draft order(DomainRecord orders, Situation situation) {
+    private static TransactionBuilder order(DomainRecord orders, ReconcileContext context) {
         String id = orders.domain().id();
         return new DueOperation(
                         DomainSpec.OPERATION,
                         orders.domain().name(),
                         Map.of(DomainRecord.DOMAIN, id))
-                .begin(situation, id + " after " + orders.attempts().before());
+                .begin(context, id + " after " + orders.attempts().before());
     }
 }

@@ -6,13 +6,13 @@ import dev.covey.model.AcmeSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -44,34 +44,34 @@ public final class OrdersController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.creation(Kind.OPERATION));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        OrderRecord orders = OrderRecord.of(new Resources(situation.glance()));
-        Instant now = situation.time();
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        OrderRecord orders = OrderRecord.of(new Resources(context.untrackedView()));
+        Instant now = context.time();
         Duration left = orders.next().map(due -> Duration.between(now, due)).orElse(OFTEN);
         if (left.isPositive()) {
-            return Plan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
+            return ReconcilePlan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
         }
-        return Plan.of(order(orders, situation), "a public certificate is due");
+        return ReconcilePlan.of(order(orders, context), "a public certificate is due");
     }
 
-    private static Draft order(OrderRecord orders, Situation situation) {
+    private static TransactionBuilder order(OrderRecord orders, ReconcileContext context) {
         AcmeSettings settings = orders.settings().orElseThrow();
         return new DueOperation(AcmeSettings.OPERATION, String.join(", ", orders.names()), Map.of())
-                .begin(situation, settings + " after " + orders.attempts().before());
+                .begin(context, settings + " after " + orders.attempts().before());
     }
 }

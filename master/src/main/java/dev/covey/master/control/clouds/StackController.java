@@ -13,16 +13,16 @@ import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Scope;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -49,14 +49,14 @@ public final class StackController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(HeldStack.PREFIX), Output.rows(ObservedStack.PREFIX));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(HeldStack.PREFIX), ControllerOutput.rows(ObservedStack.PREFIX));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         Set<String> keys = new TreeSet<>();
-        view.list(HeldStack.PREFIX).stream().map(Row::id).forEach(keys::add);
+        view.list(HeldStack.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
         new Resources(view)
                 .list(Type.CLUSTER).stream()
                         .filter(cluster -> place(cluster).isPresent())
@@ -66,7 +66,7 @@ public final class StackController implements Controller {
 
     /** Requeues all stacks, since there are few and checking one is cheap. */
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
@@ -78,33 +78,33 @@ public final class StackController implements Controller {
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        View now = situation.glance();
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        StoreView now = context.untrackedView();
         Optional<HeldStack> held = HeldStack.of(now, key);
-        StackEffect step = new StackEffect(key, situation.epoch());
-        if (held.filter(h -> h.epoch().equals(situation.epoch())).isEmpty()) {
+        StackEffect step = new StackEffect(key, context.epoch());
+        if (held.filter(h -> h.epoch().equals(context.epoch())).isEmpty()) {
             return held.or(() -> first(key, now))
-                    .map(stack -> hold(key, stack, situation).with(step))
-                    .orElse(Plan.NOTHING);
+                    .map(stack -> hold(key, stack, context).with(step))
+                    .orElse(ReconcilePlan.NOTHING);
         }
-        for (News news : situation.news()) {
-            switch (news) {
-                case News.Done(var _, var result) -> {
+        for (EffectUpdate update : context.news()) {
+            switch (update) {
+                case EffectUpdate.Done(var _, var result) -> {
                     return result.equals(StackEffect.GONE)
-                            ? letGo(key, situation)
-                            : write(key, result, situation).lookingAgain(LOOK);
+                            ? letGo(key, context)
+                            : write(key, result, context).withRequeueAfter(LOOK);
                 }
-                case News.Failed(var _, var problem) -> {
-                    return trouble(key, problem.code(), problem.message(), situation)
-                            .lookingAgain(LOOK);
+                case EffectUpdate.Failed(var _, var problem) -> {
+                    return trouble(key, problem.code(), problem.message(), context)
+                            .withRequeueAfter(LOOK);
                 }
-                case News.Progress _ -> {}
+                case EffectUpdate.Progress _ -> {}
             }
         }
-        return Plan.NOTHING.with(step);
+        return ReconcilePlan.NOTHING.with(step);
     }
 
-    private static Optional<HeldStack> first(String cluster, View now) {
+    private static Optional<HeldStack> first(String cluster, StoreView now) {
         return new Resources(now)
                 .get(Type.CLUSTER, cluster)
                 .flatMap(
@@ -117,48 +117,48 @@ public final class StackController implements Controller {
                                                                 "")));
     }
 
-    private static Plan hold(String cluster, HeldStack stack, Situation situation) {
-        HeldStack mine = new HeldStack(stack.cloud(), stack.name(), situation.epoch());
-        return Plan.of(
-                expecting(HeldStack.row(cluster), situation).put(mine.put(cluster)),
+    private static ReconcilePlan hold(String cluster, HeldStack stack, ReconcileContext context) {
+        HeldStack mine = new HeldStack(stack.cloud(), stack.name(), context.epoch());
+        return ReconcilePlan.of(
+                expecting(HeldStack.row(cluster), context).put(mine.put(cluster)),
                 "stack '%s' is kept".formatted(stack.name()));
     }
 
-    private static Plan letGo(String cluster, Situation situation) {
-        Draft draft = expecting(HeldStack.row(cluster), situation).delete(HeldStack.row(cluster));
-        if (situation.glance().get(ObservedStack.row(cluster)).isPresent()) {
-            draft.delete(ObservedStack.row(cluster));
+    private static ReconcilePlan letGo(String cluster, ReconcileContext context) {
+        TransactionBuilder builder = expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
+        if (context.untrackedView().get(ObservedStack.row(cluster)).isPresent()) {
+            builder.delete(ObservedStack.row(cluster));
         }
-        return Plan.of(draft, "nothing is left of the stack");
+        return ReconcilePlan.of(builder, "nothing is left of the stack");
     }
 
-    private static Plan write(String cluster, String result, Situation situation) {
+    private static ReconcilePlan write(String cluster, String result, ReconcileContext context) {
         if (result.equals(StackEffect.GOING)) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
-        return put(cluster, Json.read(Json.utf8(result), ObservedStack.class), situation);
+        return put(cluster, Json.read(Json.utf8(result), ObservedStack.class), context);
     }
 
     /** Records a cloud error and keeps the servers' last known state. */
-    private static Plan trouble(String cluster, String code, String why, Situation situation) {
-        if (code.equals(Scope.UNCONFIRMED)) {
-            return Plan.NOTHING;
+    private static ReconcilePlan trouble(String cluster, String code, String why, ReconcileContext context) {
+        if (code.equals(EffectScope.UNCONFIRMED)) {
+            return ReconcilePlan.NOTHING;
         }
         ObservedStack before =
-                ObservedStack.of(situation.glance(), cluster).orElse(ObservedStack.NONE);
-        return put(cluster, before.failed(why), situation);
+                ObservedStack.of(context.untrackedView(), cluster).orElse(ObservedStack.NONE);
+        return put(cluster, before.failed(why), context);
     }
 
-    private static Plan put(String cluster, ObservedStack now, Situation situation) {
+    private static ReconcilePlan put(String cluster, ObservedStack now, ReconcileContext context) {
         String row = ObservedStack.row(cluster);
-        if (ObservedStack.of(situation.glance(), cluster).equals(Optional.of(now))) {
-            return Plan.NOTHING;
+        if (ObservedStack.of(context.untrackedView(), cluster).equals(Optional.of(now))) {
+            return ReconcilePlan.NOTHING;
         }
-        return Plan.of(expecting(row, situation).put(now.put(cluster)), "the stack changed");
+        return ReconcilePlan.of(expecting(row, context).put(now.put(cluster)), "the stack changed");
     }
 
-    private static Draft expecting(String row, Situation situation) {
-        long revision = situation.glance().get(row).map(Row::modRevision).orElse(0L);
-        return situation.draft().expect(row, revision);
+    private static TransactionBuilder expecting(String row, ReconcileContext context) {
+        long revision = context.untrackedView().get(row).map(StoreRow::modRevision).orElse(0L);
+        return context.newTransaction().expect(row, revision);
     }
 }

@@ -18,13 +18,13 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,53 +59,53 @@ public final class ClusterController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.CLUSTER));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.CLUSTER));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(SELF);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        return situation
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        return context
                 .resources()
                 .ownCluster()
-                .map(cluster -> plan(cluster, situation).lookingAgain(OFTEN))
-                .orElse(Plan.later(OFTEN));
+                .map(cluster -> plan(cluster, context).withRequeueAfter(OFTEN))
+                .orElse(ReconcilePlan.later(OFTEN));
     }
 
-    private Plan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, Situation situation) {
-        List<Resource<NodeSpec, NodeStatus>> nodes = situation.resources().list(Type.NODE);
+    private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
         List<String> warnings = new ArrayList<>(Warnings.of(nodes, health, cluster.status()));
         // Operations change constantly, so read them without adding commit conditions.
-        Resources glance = new Resources(situation.glance());
-        warnings.addAll(Warnings.of(SaveRecord.of(glance), situation.time()));
+        Resources glance = new Resources(context.untrackedView());
+        warnings.addAll(Warnings.of(SaveRecord.of(glance), context.time()));
         warnings.addAll(Warnings.of(OrderRecord.of(glance)));
-        warnings.addAll(CertificateWarnings.all(situation.glance()));
+        warnings.addAll(CertificateWarnings.all(context.untrackedView()));
         InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
         ClusterStatus now =
-                fullDisk(nodes, situation.glance())
+                fullDisk(nodes, context.untrackedView())
                         .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
                         .orElseGet(() -> judge(nodes, inbounds, warnings));
-        Draft draft = situation.draft();
-        draft.status(cluster.key(), now);
-        tell(situation, draft, cluster, now);
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(cluster.key(), now);
+        tell(context, builder, cluster, now);
         String why = now.why().isEmpty() ? "" : ": " + now.why();
-        return Plan.of(draft, "the cluster is " + EnumNames.of(now.state()) + why);
+        return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
     }
 
     /** Names a node that holds the database and has reported that it cannot write. */
     private static Optional<String> fullDisk(
-            List<Resource<NodeSpec, NodeStatus>> nodes, View view) {
+            List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
         return nodes.stream()
                 .filter(node -> node.spec().mayVote() && !is(node, NodeStatus.State.LOST))
                 .filter(node -> hasFullDisk(ObservedNode.of(view, node.id())))
@@ -150,8 +150,8 @@ public final class ClusterController implements Controller {
     }
 
     private static void tell(
-            Situation situation,
-            Draft draft,
+            ReconcileContext context,
+            TransactionBuilder builder,
             Resource<OwnClusterSpec, ClusterStatus> cluster,
             ClusterStatus now) {
         Optional<ClusterStatus> before = cluster.status();
@@ -161,15 +161,15 @@ public final class ClusterController implements Controller {
             Severity severity = bad ? Severity.WARNING : Severity.NOTICE;
             String text =
                     "The cluster is %s. %s".formatted(EnumNames.of(now.state()), now.why()).strip();
-            situation.event(draft, new EventSpec(severity, "cluster_state", subject, text));
+            context.event(builder, new EventSpec(severity, "cluster_state", subject, text));
         }
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
         now.warnings().stream()
                 .filter(w -> !known.contains(w))
                 .forEach(
                         w ->
-                                situation.event(
-                                        draft,
+                                context.event(
+                                        builder,
                                         new EventSpec(severity(w), "cluster_warning", subject, w)));
     }
 

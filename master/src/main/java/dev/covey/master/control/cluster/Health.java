@@ -1,6 +1,6 @@
 package dev.covey.master.control.cluster;
 
-import dev.covey.runtime.clustertime.Jump;
+import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.Optional;
 
@@ -13,5 +13,5 @@ public interface Health {
     QuorumView quorum();
 
     /** Returns the jump of the active master's clock that cluster time is ignoring, if any. */
-    Optional<Jump> jump();
+    Optional<ClockJump> jump();
 }

@@ -6,9 +6,9 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.runtime.clustertime.Jump;
+import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Tolerance;
+import dev.covey.runtime.quorum.FaultTolerance;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class Warnings {
                     "There are %d votes, which is an even number: one fewer would tolerate as many failures."
                             .formatted(voters));
         }
-        Tolerance tolerance = tolerance(nodes, quorum);
+        FaultTolerance tolerance = tolerance(nodes, quorum);
         if (tolerance.reached() < voters) {
             warnings.add(left(tolerance));
         }
@@ -85,7 +85,7 @@ final class Warnings {
                 .toList();
     }
 
-    private static String clock(Jump jump, Optional<ClusterStatus> before) {
+    private static String clock(ClockJump jump, Optional<ClusterStatus> before) {
         return before.stream()
                 .flatMap(s -> s.warnings().stream())
                 .filter(Warnings::isClock)
@@ -97,25 +97,25 @@ final class Warnings {
     }
 
     /** Computes fault tolerance from node states, which flap less than Raft's own view. */
-    private static Tolerance tolerance(
+    private static FaultTolerance tolerance(
             List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
         Map<String, Resource<NodeSpec, NodeStatus>> byId =
                 nodes.stream().collect(Collectors.toMap(Resource::id, Function.identity()));
-        return new Tolerance(
+        return new FaultTolerance(
                 quorum.voters().stream()
                         .map(m -> vote(Optional.ofNullable(byId.get(m.node()))))
                         .toList());
     }
 
-    private static Tolerance.Vote vote(Optional<Resource<NodeSpec, NodeStatus>> node) {
+    private static FaultTolerance.Vote vote(Optional<Resource<NodeSpec, NodeStatus>> node) {
         boolean lost =
                 node.flatMap(Resource::status)
                         .filter(s -> s.state() == NodeStatus.State.LOST)
                         .isPresent();
-        return new Tolerance.Vote(node.map(n -> n.spec().zone()).orElse(""), !lost);
+        return new FaultTolerance.Vote(node.map(n -> n.spec().zone()).orElse(""), !lost);
     }
 
-    private static String left(Tolerance tolerance) {
+    private static String left(FaultTolerance tolerance) {
         return "%d of %d votes are available: the cluster survives %s."
                 .formatted(
                         tolerance.reached(),
@@ -125,7 +125,7 @@ final class Warnings {
                                 : "the loss of %d more".formatted(tolerance.mayLose()));
     }
 
-    private static String zone(Tolerance tolerance, String zone) {
+    private static String zone(FaultTolerance tolerance, String zone) {
         return "%d of %d votes are in zone '%s': losing that zone loses quorum."
                 .formatted(tolerance.in(zone), tolerance.votes().size(), zone);
     }

@@ -14,12 +14,12 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -54,25 +54,25 @@ public final class CrewController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.creation(Kind.OPERATION));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
     @Override
-    public Collection<String> keys(View view) {
-        Resources now = new Resources(view);
+    public Collection<String> keys(StoreView view) {
+        Resources resources = new Resources(view);
         Set<String> keys = new TreeSet<>();
         Set<String> clusters =
-                now.list(Type.CLUSTER).stream()
+                resources.list(Type.CLUSTER).stream()
                         .filter(c -> c.spec().elastic().flatMap(ElasticSpec::vpn).isPresent())
                         .map(Resource::id)
                         .collect(Collectors.toSet());
         if (!clusters.isEmpty()) {
-            now.list(Type.INSTANCE).stream()
+            resources.list(Type.INSTANCE).stream()
                     .filter(i -> isMember(i.spec(), clusters))
                     .forEach(i -> keys.add(i.id()));
         }
-        now.list(Type.NODE).stream()
+        resources.list(Type.NODE).stream()
                 .flatMap(node -> Stream.ofNullable(node.meta().labels().get(Crew.LABEL)))
                 .forEach(keys::add);
         return keys;
@@ -86,55 +86,55 @@ public final class CrewController implements Controller {
 
     /** Requeues all elastic workers; most clusters have none. */
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Resources now = new Resources(situation.glance());
-        Optional<Resource<InstanceSpec, InstanceStatus>> instance = now.get(Type.INSTANCE, key);
-        Optional<Resource<NodeSpec, NodeStatus>> node = Crew.node(now, key);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        Optional<Resource<InstanceSpec, InstanceStatus>> instance = resources.get(Type.INSTANCE, key);
+        Optional<Resource<NodeSpec, NodeStatus>> node = Crew.node(resources, key);
         if (node.isEmpty()) {
-            return instance.map(i -> order(Crew.JOINS, i.name(), key, now, situation))
-                    .orElse(Plan.NOTHING);
+            return instance.map(i -> order(Crew.JOINS, i.name(), key, resources, context))
+                    .orElse(ReconcilePlan.NOTHING);
         }
         boolean drains = node.get().spec().availability() == NodeSpec.Availability.DRAINED;
-        boolean stays = instance.filter(i -> !isLeaving(now, i)).isPresent();
+        boolean stays = instance.filter(i -> !isLeaving(resources, i)).isPresent();
         return stays || (drains && instance.isPresent())
-                ? Plan.NOTHING
-                : order(Crew.LEAVES, node.get().name(), key, now, situation);
+                ? ReconcilePlan.NOTHING
+                : order(Crew.LEAVES, node.get().name(), key, resources, context);
     }
 
     private static boolean isLeaving(
-            Resources now, Resource<InstanceSpec, InstanceStatus> instance) {
+            Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.spec()
                 .owner()
-                .flatMap(owner -> ElasticState.of(now.view(), owner.cluster()))
+                .flatMap(owner -> ElasticState.of(resources.view(), owner.cluster()))
                 .filter(state -> state.leaving().containsKey(instance.id()))
                 .isPresent();
     }
 
     /** Starts an operation unless one is running or has failed recently. */
-    private static Plan order(
-            String type, String subject, String instance, Resources now, Situation situation) {
+    private static ReconcilePlan order(
+            String type, String subject, String instance, Resources resources, ReconcileContext context) {
         Attempts attempts =
                 Attempts.of(
-                        now,
+                        resources,
                         each ->
                                 each.spec().type().equals(type)
                                         && instance.equals(
                                                 each.spec().parameters().get(Crew.INSTANCE)));
-        Optional<Instant> next = attempts.next(Instant.EPOCH, situation.time(), AGAIN);
+        Optional<Instant> next = attempts.next(Instant.EPOCH, context.time(), AGAIN);
         if (next.isEmpty()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
-        if (next.get().isAfter(situation.time())) {
-            return Plan.later(Duration.between(situation.time(), next.get()));
+        if (next.get().isAfter(context.time())) {
+            return ReconcilePlan.later(Duration.between(context.time(), next.get()));
         }
         DueOperation due = new DueOperation(type, subject, Map.of(Crew.INSTANCE, instance));
-        return Plan.of(
-                due.begin(situation, instance + " after " + attempts.before()),
+        return ReconcilePlan.of(
+                due.begin(context, instance + " after " + attempts.before()),
                 subject + " joins or leaves");
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param time the current cluster time
  */
-record BalancerDrainer(Resources now, Instant time) {
+record BalancerDrainer(Resources resources, Instant time) {
 
     /** The longest TTL of the DNS records that Covey publishes. */
     private static final int DNS_TTL_SECONDS = 30;
@@ -26,7 +26,7 @@ record BalancerDrainer(Resources now, Instant time) {
     /** Whether a load balancer is in service and has a healthy instance to send requests to. */
     boolean takesRequests(Resource<LoadBalancerSpec, NoStatus> balancer) {
         return balancer.spec().drain().isEmpty()
-                && isReady(now, balancer.spec().node())
+                && isReady(resources, balancer.spec().node())
                 && observed(balancer).filter(ObservedBalancer::hasHealthyMember).isPresent();
     }
 
@@ -50,7 +50,7 @@ record BalancerDrainer(Resources now, Instant time) {
                 // A silent worker may only have lost its agent, which must not find an order to
                 // close when it returns.
                 boolean due =
-                        isReady(now, balancer.spec().node())
+                        isReady(resources, balancer.spec().node())
                                 && hasPassed(since, Math.min(DNS_TTL_SECONDS, timeout));
                 yield due ? enter(Phase.CLOSING) : current;
             }
@@ -65,32 +65,32 @@ record BalancerDrainer(Resources now, Instant time) {
 
     /** Whether one that is not chosen can be deleted, because it is not waiting for its worker. */
     boolean isObsolete(LoadBalancerSpec balancer) {
-        Optional<NodeSpec> node = now.get(Type.NODE, balancer.node()).map(Resource::spec);
+        Optional<NodeSpec> node = resources.get(Type.NODE, balancer.node()).map(Resource::spec);
         if (node.isEmpty()) {
             return true;
         }
         boolean mayReturn =
                 node.get().worker()
                         && (node.get().availability() != NodeSpec.Availability.ACTIVE
-                                || !isReady(now, balancer.node()));
+                                || !isReady(resources, balancer.node()));
         return balancer.isIn(Phase.STOPPED) && !mayReturn;
     }
 
     /** Whether its health and load reports count: it is in service, or still accepts requests. */
-    static boolean isReporting(Resources now, LoadBalancerSpec balancer) {
+    static boolean isReporting(Resources resources, LoadBalancerSpec balancer) {
         return balancer.drain().isEmpty()
-                || (balancer.isIn(Phase.WITHDRAWN) && isReady(now, balancer.node()));
+                || (balancer.isIn(Phase.WITHDRAWN) && isReady(resources, balancer.node()));
     }
 
-    private static boolean isReady(Resources now, String node) {
-        return now.get(Type.NODE, node)
+    private static boolean isReady(Resources resources, String node) {
+        return resources.get(Type.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();
     }
 
     private Optional<ObservedBalancer> observed(Resource<LoadBalancerSpec, NoStatus> balancer) {
-        return ObservedBalancer.of(now.view(), balancer.id());
+        return ObservedBalancer.of(resources.view(), balancer.id());
     }
 
     private boolean hasPassed(Instant since, int seconds) {

@@ -23,11 +23,11 @@ final class Balancers {
     /** Two load balancers tolerate the loss of one. */
     private static final int HOW_MANY = 2;
 
-    private final Resources now;
+    private final Resources resources;
     private final List<Resource<InstanceSpec, InstanceStatus>> instances;
 
-    Balancers(Resources now, List<Resource<InstanceSpec, InstanceStatus>> instances) {
-        this.now = now;
+    Balancers(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
+        this.resources = resources;
         this.instances = instances;
     }
 
@@ -42,7 +42,7 @@ final class Balancers {
             LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
         Map<String, Instant> has = new HashMap<>();
         present.forEach(b -> has.put(b.spec().node(), b.meta().createdAt()));
-        return now.list(Type.NODE).stream()
+        return resources.list(Type.NODE).stream()
                 .filter(Balancers::isInService)
                 .filter(
                         node ->
@@ -63,7 +63,7 @@ final class Balancers {
 
     private boolean serves(Resource<NodeSpec, NodeStatus> node) {
         return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent()
-                && ObservedNode.of(now.view(), node.id())
+                && ObservedNode.of(resources.view(), node.id())
                         .capacity()
                         .filter(ObservedNode.Capacity::balancer)
                         .isPresent();
@@ -75,10 +75,10 @@ final class Balancers {
 
     private boolean isFree(Resource<NodeSpec, NodeStatus> node, int port) {
         return !node.spec().ports().own().contains(port)
-                && now.list(Type.INBOUND).stream()
+                && resources.list(Type.INBOUND).stream()
                         .noneMatch(
                                 i -> i.spec().node().equals(node.id()) && i.spec().port() == port)
-                && now.list(Type.LOAD_BALANCER).stream()
+                && resources.list(Type.LOAD_BALANCER).stream()
                         .map(Resource::spec)
                         .noneMatch(b -> b.node().equals(node.id()) && b.ports().contains(port))
                 && instances.stream()

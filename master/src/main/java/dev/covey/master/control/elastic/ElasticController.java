@@ -16,14 +16,14 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -71,20 +71,20 @@ public final class ElasticController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
+    public Set<ControllerOutput> outputs() {
         return Set.of(
-                Output.creation(Kind.INSTANCE),
-                Output.removal(Kind.INSTANCE),
+                ControllerOutput.creation(Kind.INSTANCE),
+                ControllerOutput.removal(Kind.INSTANCE),
                 // Only to roll back a failed update.
-                Output.rows(Key.specPrefix(Kind.CLUSTER)),
-                Output.rows(Key.specPrefix(Kind.LOAD_BALANCER)),
-                Output.rows(ElasticState.PREFIX));
+                ControllerOutput.rows(Key.specPrefix(Kind.CLUSTER)),
+                ControllerOutput.rows(Key.specPrefix(Kind.LOAD_BALANCER)),
+                ControllerOutput.rows(ElasticState.PREFIX));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         Set<String> keys = new TreeSet<>();
-        view.list(ElasticState.PREFIX).stream().map(Row::id).forEach(keys::add);
+        view.list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
         new Resources(view)
                 .list(Type.CLUSTER).stream()
                         .filter(c -> c.spec().elastic().isPresent())
@@ -94,43 +94,43 @@ public final class ElasticController implements Controller {
 
     /** Elastic clusters compete for workers and ports, so most changes requeue all of them. */
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return change.key().startsWith(Key.specPrefix(Kind.CLUSTER))
                 ? List.of(change.id())
-                : view.list(ElasticState.PREFIX).stream().map(Row::id).toList();
+                : view.list(ElasticState.PREFIX).stream().map(StoreRow::id).toList();
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
-                situation.resources().get(Type.CLUSTER, key);
+                context.resources().get(Type.CLUSTER, key);
         // Each write has a condition on its own row, so reads need no conditions.
-        Resources now = new Resources(situation.glance());
-        Belongings all = Belongings.of(now, key);
+        Resources resources = new Resources(context.untrackedView());
+        Belongings all = Belongings.of(resources, key);
         if (cluster.isEmpty() || cluster.get().spec().elastic().isEmpty()) {
-            return windUp(key, all, situation);
+            return windUp(key, all, context);
         }
-        Draft draft = situation.draft();
-        new Gate(cluster.get(), all, now, situation).settle(draft);
-        return new Reckoning(cluster.get(), all, now, situation, loads, draft)
+        TransactionBuilder builder = context.newTransaction();
+        new Gate(cluster.get(), all, resources, context).settle(builder);
+        return new Reckoning(cluster.get(), all, resources, context, loads, builder)
                 .plan(MOST_AT_ONCE)
-                .lookingAgain(LOOK);
+                .withRequeueAfter(LOOK);
     }
 
     /** Deletes the resources of a deleted cluster. */
-    private static Plan windUp(String key, Belongings all, Situation situation) {
-        Draft draft = situation.draft();
-        all.balancers().forEach(draft::delete);
-        all.bastions().forEach(draft::delete);
-        all.members().stream().limit(MOST_AT_ONCE).forEach(draft::delete);
+    private static ReconcilePlan windUp(String key, Belongings all, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        all.balancers().forEach(builder::delete);
+        all.bastions().forEach(builder::delete);
+        all.members().stream().limit(MOST_AT_ONCE).forEach(builder::delete);
         if (all.members().size() > MOST_AT_ONCE) {
-            return Plan.of(draft, "deleting instances").lookingAgain(SOON);
+            return ReconcilePlan.of(builder, "deleting instances").withRequeueAfter(SOON);
         }
-        situation
-                .glance()
+        context
+                .untrackedView()
                 .get(ElasticState.row(key))
-                .ifPresent(row -> draft.expect(row.key(), row.modRevision()).delete(row.key()));
-        return Plan.of(draft, "the cluster is gone");
+                .ifPresent(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
+        return ReconcilePlan.of(builder, "the cluster is gone");
     }
 
     /**
@@ -145,13 +145,13 @@ public final class ElasticController implements Controller {
             List<Resource<InstanceSpec, InstanceStatus>> bastions,
             List<Resource<LoadBalancerSpec, NoStatus>> balancers) {
 
-        static Belongings of(Resources now, String cluster) {
-            List<Resource<InstanceSpec, InstanceStatus>> instances = now.list(Type.INSTANCE);
+        static Belongings of(Resources resources, String cluster) {
+            List<Resource<InstanceSpec, InstanceStatus>> instances = resources.list(Type.INSTANCE);
             return new Belongings(
                     instances,
                     of(instances, owner -> owner.cluster().equals(cluster) && !owner.isBastion()),
                     of(instances, owner -> owner.cluster().equals(cluster) && owner.isBastion()),
-                    now.list(Type.LOAD_BALANCER).stream()
+                    resources.list(Type.LOAD_BALANCER).stream()
                             .filter(b -> b.spec().cluster().equals(cluster))
                             .toList());
         }

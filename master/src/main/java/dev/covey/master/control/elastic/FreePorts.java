@@ -23,18 +23,18 @@ final class FreePorts {
 
     private final Set<Integer> taken = new HashSet<>();
 
-    FreePorts(Resources now, List<Resource<InstanceSpec, InstanceStatus>> instances) {
+    FreePorts(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
         instances.forEach(
                 i -> i.spec().ports().stream().map(PublishedPort::outside).forEach(taken::add));
-        now.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
-        now.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
-        now.list(Type.CLUSTER)
+        resources.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
+        resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
+        resources.list(Type.CLUSTER)
                 .forEach(
                         c ->
                                 c.spec()
                                         .elastic()
                                         .ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
-        now.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
+        resources.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
     }
 
     /**

@@ -16,8 +16,8 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
 import java.util.List;
@@ -29,10 +29,10 @@ import java.util.TreeMap;
 /** Plans the changes that keep a cluster's load balancers in line with its instances. */
 record Fronts(
         Resource<ClusterSpec, ClusterStatus> cluster,
-        Resources now,
+        Resources resources,
         Belongings all,
-        Situation situation,
-        Draft draft) {
+        ReconcileContext situation,
+        TransactionBuilder builder) {
 
     /**
      * Creates, updates and deletes load balancers; returns whether any remain.
@@ -50,21 +50,21 @@ record Fronts(
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<ServedDomain> domains = domains();
-        String account = DomainAccount.of(now.view()).map(DomainAccount::thumbprint).orElse("");
+        String account = DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
         LoadBalancerSpec any =
                 new LoadBalancerSpec(cluster.id(), "any", spec, members, domains, account);
-        List<String> chosen = new Balancers(now, all.instances()).chosen(any, all.balancers());
+        List<String> chosen = new Balancers(resources, all.instances()).chosen(any, all.balancers());
         for (String node : chosen) {
             LoadBalancerSpec wanted = any.on(node);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = situation.id(cluster.id() + " on " + node);
-                draft.create(ResourceMeta.first(id, cluster.name(), situation.time()), wanted);
+                builder.create(ResourceMeta.first(id, cluster.name(), situation.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
-                draft.update(is, wanted);
+                builder.update(is, wanted);
             }
         }
-        BalancerDrainer drainer = new BalancerDrainer(now, situation.time());
+        BalancerDrainer drainer = new BalancerDrainer(resources, situation.time());
         boolean replaced =
                 all.balancers().stream()
                         .filter(b -> chosen.contains(b.spec().node()))
@@ -74,9 +74,9 @@ record Fronts(
             LoadBalancerSpec wanted =
                     any.on(spare.spec().node()).withDrain(drainer.next(spare, replaced));
             if (drainer.isObsolete(wanted)) {
-                draft.delete(spare);
+                builder.delete(spare);
             } else if (!spare.spec().equals(wanted)) {
-                draft.update(spare, wanted);
+                builder.update(spare, wanted);
             }
             reached |= drainer.takesRequests(spare);
         }
@@ -85,7 +85,7 @@ record Fronts(
 
     /** Returns the domains that have a certificate and can be served over TLS. */
     private List<ServedDomain> domains() {
-        return now.list(Type.DOMAIN).stream()
+        return resources.list(Type.DOMAIN).stream()
                 .filter(domain -> domain.spec().cluster().equals(cluster.id()))
                 .filter(domain -> domain.spec().certificate().isPresent())
                 .map(domain -> new ServedDomain(domain.id(), domain.meta().generation()))
@@ -96,7 +96,7 @@ record Fronts(
     private Optional<Member> member(
             Resource<InstanceSpec, InstanceStatus> instance, boolean leaving) {
         return instance.status()
-                .flatMap(status -> now.get(Type.NODE, status.node()))
+                .flatMap(status -> resources.get(Type.NODE, status.node()))
                 .map(Resource::spec)
                 .map(NodeSpec::address)
                 .map(

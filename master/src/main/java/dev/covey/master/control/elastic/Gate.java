@@ -18,8 +18,8 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +31,8 @@ import java.util.Optional;
 record Gate(
         Resource<ClusterSpec, ClusterStatus> cluster,
         Belongings all,
-        Resources now,
-        Situation situation) {
+        Resources resources,
+        ReconcileContext situation) {
 
     private static final int LONGEST_BASE = 50;
 
@@ -44,23 +44,23 @@ record Gate(
                     "mkdir -p /run/sshd && ssh-keygen -A && exec /usr/sbin/sshd -D -e");
 
     /** Deletes a bastion that is outdated or on a drained worker; the next pass makes another. */
-    void settle(Draft draft) {
+    void settle(TransactionBuilder builder) {
         ElasticSpec spec = cluster.spec().elastic().orElseThrow();
         Optional<Bastion> wanted = spec.bastion().filter(_ -> !spec.runsInCloud());
         for (Resource<InstanceSpec, InstanceStatus> each : all.bastions()) {
             if (isOnDrainedWorker(each)
                     || wanted.filter(bastion -> is(each.spec(), bastion, spec)).isEmpty()) {
-                draft.delete(each);
+                builder.delete(each);
             }
         }
         if (wanted.isPresent() && all.bastions().isEmpty()) {
-            make(wanted.get(), spec, draft);
+            make(wanted.get(), spec, builder);
         }
     }
 
     private boolean isOnDrainedWorker(Resource<InstanceSpec, InstanceStatus> bastion) {
         return bastion.status()
-                .flatMap(status -> now.get(Type.NODE, status.node()))
+                .flatMap(status -> resources.get(Type.NODE, status.node()))
                 .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
                 .isPresent();
     }
@@ -76,10 +76,10 @@ record Gate(
                 && instance.setting().keypair().equals(setting.keypair());
     }
 
-    private void make(Bastion bastion, ElasticSpec spec, Draft draft) {
+    private void make(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
         String id = situation.id(cluster.id() + " bastion");
         LaunchSettings setting = spec.member().setting();
-        int port = bastion.port().orElseGet(() -> new FreePorts(now, all.instances()).next(id));
+        int port = bastion.port().orElseGet(() -> new FreePorts(resources, all.instances()).next(id));
         InstanceSpec instance =
                 new ContainerSpec(
                         bastion.image(),
@@ -94,12 +94,12 @@ record Gate(
                                 "", setting.network(), "", setting.keypair(), Optional.empty()));
         String name = cluster.name();
         String base = name.substring(0, Math.min(name.length(), LONGEST_BASE)).strip();
-        draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
+        builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                 .create(
                         ResourceMeta.first(id, base + "-bastion", situation.time()),
                         instance.ownedBy(
                                 new InstanceSpec.BastionOwner(cluster.id()),
                                 new PublishedPort(port, Bastion.SSH),
-                                Addresses.of(now, setting.network()).next(id)));
+                                Addresses.of(resources, setting.network()).next(id)));
     }
 }

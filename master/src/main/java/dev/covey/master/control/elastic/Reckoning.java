@@ -22,11 +22,11 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.LaunchSettings;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -53,34 +53,34 @@ final class Reckoning {
     private final Resource<ClusterSpec, ClusterStatus> cluster;
     private final ElasticSpec spec;
     private final Belongings all;
-    private final Resources now;
-    private final Situation situation;
+    private final Resources resources;
+    private final ReconcileContext context;
     private final Loads loads;
-    private final Draft draft;
+    private final TransactionBuilder builder;
 
     Reckoning(
             Resource<ClusterSpec, ClusterStatus> cluster,
             Belongings all,
-            Resources now,
-            Situation situation,
+            Resources resources,
+            ReconcileContext context,
             Loads loads,
-            Draft draft) {
+            TransactionBuilder builder) {
         this.cluster = cluster;
         this.spec = cluster.spec().elastic().orElseThrow();
         this.all = all;
-        this.now = now;
-        this.situation = situation;
+        this.resources = resources;
+        this.context = context;
         this.loads = loads;
-        this.draft = draft;
+        this.builder = builder;
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
-    Plan plan(int most) {
+    ReconcilePlan plan(int most) {
 
         ElasticState before =
-                ElasticState.of(now.view(), cluster.id())
+                ElasticState.of(resources.view(), cluster.id())
                         .orElseGet(() -> ElasticState.first(spec.scale().least()));
-        Sighting sighting = new Sighting(cluster.id(), now, all, before, situation.time());
+        Sighting sighting = new Sighting(cluster.id(), resources, all, before, context.time());
         List<Member> members = sighting.members();
         if (hasFailed(before, members)) {
             return rollBack(before);
@@ -90,12 +90,12 @@ final class Reckoning {
         Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
         Version wanted = new Version(spec.version(), spec.member());
         SpreadRebalancer.Result spread =
-                new SpreadRebalancer(now, spec, members, patience(), situation.time())
+                new SpreadRebalancer(resources, spec, members, patience(), context.time())
                         .next(before.spread(), sized.size());
         Roster.Steps steps = steps(sized.size(), members, refused, spread.state());
         Set<String> removed =
                 steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
-        all.members().stream().filter(m -> removed.contains(m.id())).forEach(draft::delete);
+        all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
         int fresh = Math.min(steps.make(), most);
         int again = Math.min(steps.again(), most - fresh);
         int last = make(fresh, wanted, before.last());
@@ -103,11 +103,11 @@ final class Reckoning {
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
         boolean reached =
                 !spec.usesWorkerBalancers()
-                        || new Fronts(cluster, now, all, situation, draft)
+                        || new Fronts(cluster, resources, all, context, builder)
                                 .settle(spec.entrance(), leaving.keySet(), removed);
         Outlook outlook = new Outlook(spec, sized.size(), wanted.number(), members);
         List<String> warnings =
-                Stream.of(RollbackNotice.warning(refusal, situation.time()), spread.warning())
+                Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
                         .flatMap(Optional::stream)
                         .toList();
         ElasticState after =
@@ -137,38 +137,38 @@ final class Reckoning {
                         spec.rollout(),
                         drain,
                         patience(),
-                        situation.time(),
-                        now)
+                        context.time(),
+                        resources)
                 .next(members.stream().map(m -> mustGo.test(m) ? m.asDisplaced() : m).toList());
     }
 
     /**
      * Makes the last proven version the wanted one. The next pass replaces the failed instances.
      */
-    private Plan rollBack(ElasticState before) {
+    private ReconcilePlan rollBack(ElasticState before) {
         Version proven = before.proven().orElseThrow();
-        String message = RollbackNotice.message(now, spec, proven.member(), all.members());
-        draft.update(
+        String message = RollbackNotice.message(resources, spec, proven.member(), all.members());
+        builder.update(
                 cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
         return save(
                 before,
                 before.rolledBack(
-                        spec.version(), new ElasticState.Refusal(situation.time(), message)));
+                        spec.version(), new ElasticState.Refusal(context.time(), message)));
     }
 
-    private Plan save(ElasticState before, ElasticState after) {
-        Optional<Row> row = now.view().get(ElasticState.row(cluster.id()));
+    private ReconcilePlan save(ElasticState before, ElasticState after) {
+        Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
-            draft.expect(ElasticState.row(cluster.id()), row.map(Row::modRevision).orElse(0L));
-            draft.put(after.put(cluster.id()));
+            builder.expect(ElasticState.row(cluster.id()), row.map(StoreRow::modRevision).orElse(0L));
+            builder.put(after.put(cluster.id()));
             tell(before, after);
         }
-        return Plan.of(draft, "%d of %d healthy".formatted(after.answering(), after.size()));
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.answering(), after.size()));
     }
 
     private ElasticState.Decision size(ElasticState before, List<Member> members) {
-        ScalingPolicy policy = spec.scale().at(situation.time());
+        ScalingPolicy policy = spec.scale().at(context.time());
         Map<String, List<List<Loads.Point>>> points = new HashMap<>();
         Map<String, List<Loads.Point>> waits = new HashMap<>();
         for (Resource<InstanceSpec, InstanceStatus> member : all.members()) {
@@ -183,10 +183,10 @@ final class Reckoning {
                 new Autoscaler(policy)
                         .decide(
                                 before.size(),
-                                Past.of(members, points, waits, policy.full(), situation.time()),
-                                Duration.between(before.lastChange(false), situation.time()));
+                                Past.of(members, points, waits, policy.full(), context.time()),
+                                Duration.between(before.lastChange(false), context.time()));
         return new ElasticState.Decision(
-                situation.time(), before.size(), decision.size(), decision.why());
+                context.time(), before.size(), decision.size(), decision.why());
     }
 
     /** Returns whether the instances are cloud servers that report their own metrics as workers. */
@@ -199,7 +199,7 @@ final class Reckoning {
      */
     private Stream<String> places(Resource<InstanceSpec, InstanceStatus> member) {
         if (isNode()) {
-            return Crew.node(now, member.id()).map(Resource::id).stream();
+            return Crew.node(resources, member.id()).map(Resource::id).stream();
         }
         if (spec.runsInCloud()) {
             return Stream.of(cluster.id());
@@ -207,7 +207,7 @@ final class Reckoning {
         return spec.scale().measure() == ScalingPolicy.Metric.CPU
                 ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
                 : all.balancers().stream()
-                        .filter(balancer -> BalancerDrainer.isReporting(now, balancer.spec()))
+                        .filter(balancer -> BalancerDrainer.isReporting(resources, balancer.spec()))
                         .map(balancer -> balancer.spec().node());
     }
 
@@ -227,7 +227,7 @@ final class Reckoning {
                                                 m.isSo(
                                                         ElasticState.Presence.SILENT,
                                                         patience(),
-                                                        situation.time()));
+                                                        context.time()));
         // Earlier releases recorded the refusal and left the specification as it was.
         return dead || before.refused() == spec.version();
     }
@@ -243,15 +243,15 @@ final class Reckoning {
         }
         String name = cluster.name();
         String base = name.substring(0, Math.min(name.length(), LONGEST_BASE)).strip();
-        FreePorts ports = new FreePorts(now, all.instances());
+        FreePorts ports = new FreePorts(resources, all.instances());
         Optional<Addresses> addresses = addresses(wanted);
         int number = last;
         for (int made = 0; made < count; made++) {
             number++;
-            while (now.view().get(Key.nameRow(Kind.INSTANCE, base + "-" + number)).isPresent()) {
+            while (resources.view().get(Key.nameRow(Kind.INSTANCE, base + "-" + number)).isPresent()) {
                 number++;
             }
-            String id = situation.id(cluster.id() + " " + number);
+            String id = context.id(cluster.id() + " " + number);
             InstanceSpec instance =
                     wanted.member()
                             .ownedBy(
@@ -259,7 +259,7 @@ final class Reckoning {
                                     port(ports, id),
                                     addresses.map(a -> a.next(id)).orElse(""))
                             .running(spec.vpn().isEmpty());
-            draft.create(ResourceMeta.first(id, base + "-" + number, situation.time()), instance);
+            builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
         }
         return number;
     }
@@ -270,8 +270,8 @@ final class Reckoning {
         if (setting.runsInCloud() || setting.network().isEmpty()) {
             return Optional.empty();
         }
-        draft.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
-        return Optional.of(Addresses.of(now, setting.network()));
+        builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
+        return Optional.of(Addresses.of(resources, setting.network()));
     }
 
     /** Servers in a cloud have addresses of their own, and need no port of a worker. */
@@ -290,7 +290,7 @@ final class Reckoning {
         for (Member member : members) {
             member.leaving().ifPresent(since -> leaving.put(member.id(), since));
             if (from.contains(member.id())) {
-                leaving.putIfAbsent(member.id(), situation.time());
+                leaving.putIfAbsent(member.id(), context.time());
             }
         }
         leaving.keySet().removeAll(removed);
@@ -344,6 +344,6 @@ final class Reckoning {
     }
 
     private void event(Severity severity, String reason, String text) {
-        situation.event(draft, new EventSpec(severity, reason, cluster.key().toString(), text));
+        context.event(builder, new EventSpec(severity, reason, cluster.key().toString(), text));
     }
 }

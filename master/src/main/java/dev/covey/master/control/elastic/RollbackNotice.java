@@ -24,7 +24,7 @@ final class RollbackNotice {
 
     /** Names the refused image, the restored one, and an instance whose logs show the cause. */
     static String message(
-            Resources now,
+            Resources resources,
             ElasticSpec refused,
             InstanceSpec restored,
             List<Resource<InstanceSpec, InstanceStatus>> members) {
@@ -41,8 +41,8 @@ final class RollbackNotice {
                         .map(RollbackNotice::example)
                         .orElse("");
         return "The update with image '%s' was rolled back: its instances did not answer."
-                        .formatted(image(now, refused.member()))
-                + " The cluster keeps image '%s'.%s".formatted(image(now, restored), example);
+                        .formatted(image(resources, refused.member()))
+                + " The cluster keeps image '%s'.%s".formatted(image(resources, restored), example);
     }
 
     /** The message, while it is recent enough to be a warning. */
@@ -59,9 +59,9 @@ final class RollbackNotice {
                 : cause + " See 'covey instance logs %s'.".formatted(instance.name());
     }
 
-    private static String image(Resources now, InstanceSpec member) {
+    private static String image(Resources resources, InstanceSpec member) {
         return member.runsInCloud()
                 ? member.image()
-                : now.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
+                : resources.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
     }
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the health of a cluster's instances from workers' reports. */
-record Sighting(String cluster, Resources now, Belongings all, ElasticState before, Instant time) {
+record Sighting(String cluster, Resources resources, Belongings all, ElasticState before, Instant time) {
 
     /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
@@ -51,7 +51,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
         return Stream.concat(
                         all.balancers().stream()
                                 .filter(b -> b.spec().drain().isEmpty())
-                                .flatMap(b -> ObservedBalancer.of(now.view(), b.id()).stream())
+                                .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
                                 .filter(b -> b.state().equals("failed"))
                                 .map(ObservedBalancer::why),
                         inCloud().stream()
@@ -61,17 +61,17 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
     }
 
     private Optional<ObservedStack> inCloud() {
-        return ObservedStack.of(now.view(), cluster);
+        return ObservedStack.of(resources.view(), cluster);
     }
 
     private Stream<Map<String, Health>> onWorkers() {
         // The last report of a silent worker is out of date once others have taken over.
         return all.balancers().stream()
-                .filter(b -> BalancerDrainer.isReporting(now, b.spec()))
+                .filter(b -> BalancerDrainer.isReporting(resources, b.spec()))
                 .filter(b -> lostSince(b.spec().node()).isEmpty())
                 .flatMap(
                         b ->
-                                ObservedBalancer.of(now.view(), b.id())
+                                ObservedBalancer.of(resources.view(), b.id())
                                         .filter(o -> o.node().equals(b.spec().node()))
                                         .filter(o -> o.state().equals("active"))
                                         .stream())
@@ -81,7 +81,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
     /** Returns the health of elastic workers, which is that of their inbounds. */
     private Map<String, Health> inbounds() {
         Map<String, Health> health = new HashMap<>();
-        for (Resource<InboundSpec, InboundStatus> inbound : now.list(Type.INBOUND)) {
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
             String instance = inbound.meta().labels().get(Crew.LABEL);
             if (instance != null) {
                 // Replacing the instance would repair neither a firewall nor a masquerade site.
@@ -148,7 +148,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
     }
 
     private Optional<Instant> lostSince(String worker) {
-        return now.get(Type.NODE, worker)
+        return resources.get(Type.NODE, worker)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.LOST)
                 .map(NodeStatus::since);
@@ -156,7 +156,7 @@ record Sighting(String cluster, Resources now, Belongings all, ElasticState befo
 
     private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.status()
-                .flatMap(status -> now.get(Type.NODE, status.node()))
+                .flatMap(status -> resources.get(Type.NODE, status.node()))
                 .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
                 .isPresent();
     }

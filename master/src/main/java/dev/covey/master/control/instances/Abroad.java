@@ -9,14 +9,14 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
 
 /** Derives the status of instances that run in a cloud. */
-record Abroad(Resources now) {
+record Abroad(Resources resources) {
 
     /** Returns the last observed status, with the cloud's id in place of a worker's. */
     InstanceStatus judge(Resource<InstanceSpec, InstanceStatus> instance) {
         Optional<ObservedStack.Server> server =
                 instance.spec()
                         .owner()
-                        .flatMap(owner -> ObservedStack.of(now.view(), owner.cluster()))
+                        .flatMap(owner -> ObservedStack.of(resources.view(), owner.cluster()))
                         .flatMap(stack -> Optional.ofNullable(stack.servers().get(instance.id())));
         return new InstanceStatus(
                 server.map(Abroad::state).orElse(State.PENDING),

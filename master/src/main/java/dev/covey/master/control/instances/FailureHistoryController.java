@@ -10,14 +10,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -58,27 +58,27 @@ public final class FailureHistoryController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(InstanceFailure.PREFIX));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(InstanceFailure.PREFIX));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of("all");
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        View view = situation.glance();
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        StoreView view = context.untrackedView();
         Map<String, InstanceFailure> before = new TreeMap<>();
         InstanceFailure.list(view).forEach(failure -> before.put(failure.id(), failure));
         Map<String, InstanceFailure> after =
-                updated(before, current(view, situation.time()), situation.time());
+                updated(before, current(view, context.time()), context.time());
         // Deletions come first, so that the bound also holds between two batches.
         List<String> changed =
                 Stream.concat(before.keySet().stream(), after.keySet().stream())
@@ -86,17 +86,17 @@ public final class FailureHistoryController implements Controller {
                         .filter(id -> !Objects.equals(before.get(id), after.get(id)))
                         .limit(MAX_CHANGES)
                         .toList();
-        Draft draft = situation.draft();
+        TransactionBuilder builder = context.newTransaction();
         for (String id : changed) {
             String row = InstanceFailure.PREFIX + id;
-            draft.expect(row, view.get(row).map(Row::modRevision).orElse(0L));
+            builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L));
             Optional.ofNullable(after.get(id))
                     .ifPresentOrElse(
-                            failure -> draft.put(row, Json.bytes(failure)),
-                            () -> draft.delete(row));
+                            failure -> builder.put(row, Json.bytes(failure)),
+                            () -> builder.delete(row));
         }
-        return Plan.of(draft, changed.size() + " failures changed")
-                .lookingAgain(
+        return ReconcilePlan.of(builder, changed.size() + " failures changed")
+                .withRequeueAfter(
                         changed.size() == MAX_CHANGES ? Duration.ofMillis(50) : RECHECK_INTERVAL);
     }
 
@@ -127,7 +127,7 @@ public final class FailureHistoryController implements Controller {
         return same && old.at().plus(REFRESH_INTERVAL).isAfter(now.at()) ? old : now;
     }
 
-    private static List<InstanceFailure> current(View view, Instant now) {
+    private static List<InstanceFailure> current(StoreView view, Instant now) {
         Resources resources = new Resources(view);
         Set<String> unhealthy = unhealthy(view, now);
         return resources.list(Type.INSTANCE).stream()
@@ -147,7 +147,7 @@ public final class FailureHistoryController implements Controller {
         return instance.status().filter(status -> status.state() == state).isPresent();
     }
 
-    private static Set<String> unhealthy(View view, Instant now) {
+    private static Set<String> unhealthy(StoreView view, Instant now) {
         return view.list(ElasticState.PREFIX).stream()
                 .flatMap(row -> ElasticState.of(view, row.id()).stream())
                 .flatMap(

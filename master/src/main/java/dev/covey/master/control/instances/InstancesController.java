@@ -21,13 +21,13 @@ import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -89,43 +89,43 @@ public final class InstancesController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.INSTANCE));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.INSTANCE));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(ALL);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(ALL);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         // Only this controller places instances and each write has a condition on its own row, so
         // thousands of rows can be read without conditions.
-        Resources now = new Resources(situation.glance());
-        List<Resource<InstanceSpec, InstanceStatus>> all = now.list(Type.INSTANCE);
+        Resources resources = new Resources(context.untrackedView());
+        List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE);
         if (all.isEmpty()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
-        Silence silence = new Silence(liveness, situation.nanos());
-        Workers workers = new Workers(now, silence::isLong);
-        SpreadPlacer placer = new SpreadPlacer(now, workers);
-        Abroad abroad = new Abroad(now);
+        Silence silence = new Silence(liveness, context.nanos());
+        Workers workers = new Workers(resources, silence::isLong);
+        SpreadPlacer placer = new SpreadPlacer(resources, workers);
+        Abroad abroad = new Abroad(resources);
         Whereabouts whereabouts =
                 new Whereabouts(
-                        now,
+                        resources,
                         silence,
-                        new Outage(now, silence, situation.time(), cutOff),
+                        new Outage(resources, silence, context.time(), cutOff),
                         withdrawals,
                         failures,
                         workers,
                         placer);
-        Draft draft = situation.draft();
+        TransactionBuilder builder = context.newTransaction();
         Set<String> watched = new HashSet<>();
         Set<String> moving = new HashSet<>();
         int changed = 0;
@@ -148,29 +148,29 @@ public final class InstancesController implements Controller {
             }
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
-                draft.status(instance.key(), status);
-                tell(situation, draft, instance, status);
+                builder.status(instance.key(), status);
+                tell(context, builder, instance, status);
             }
             if (changed == MOST_AT_ONCE) {
-                return Plan.of(draft, "some instances").lookingAgain(Duration.ofMillis(1));
+                return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
             }
         }
         withdrawals.keepOnly(moving);
-        failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), situation.nanos());
+        failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return lookingAgain(
-                Plan.of(draft, changed + " instances"), !moving.isEmpty(), watched, silence);
+                ReconcilePlan.of(builder, changed + " instances"), !moving.isEmpty(), watched, silence);
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
-    private Plan lookingAgain(Plan plan, boolean moving, Set<String> watched, Silence silence) {
+    private ReconcilePlan lookingAgain(ReconcilePlan plan, boolean moving, Set<String> watched, Silence silence) {
         if (moving) {
-            return plan.lookingAgain(MOVING);
+            return plan.withRequeueAfter(MOVING);
         }
         return Stream.concat(
                         watched.stream().map(silence::next),
                         failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
                 .min(Comparator.naturalOrder())
-                .map(plan::lookingAgain)
+                .map(plan::withRequeueAfter)
                 .orElse(plan);
     }
 
@@ -199,8 +199,8 @@ public final class InstancesController implements Controller {
     }
 
     private static void tell(
-            Situation situation,
-            Draft draft,
+            ReconcileContext context,
+            TransactionBuilder builder,
             Resource<InstanceSpec, InstanceStatus> instance,
             InstanceStatus now) {
         Optional<String> before = instance.status().map(InstanceStatus::node);
@@ -213,8 +213,8 @@ public final class InstancesController implements Controller {
                                     lost ? ": its own stopped responding." : ". " + now.why());
             EventSpec.Severity severity =
                     lost ? EventSpec.Severity.WARNING : EventSpec.Severity.NOTICE;
-            situation.event(
-                    draft,
+            context.event(
+                    builder,
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
         }
         boolean failed =
@@ -223,8 +223,8 @@ public final class InstancesController implements Controller {
         if (failed) {
             String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
             String subject = instance.key().toString();
-            situation.event(
-                    draft,
+            context.event(
+                    builder,
                     new EventSpec(
                             EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
         }

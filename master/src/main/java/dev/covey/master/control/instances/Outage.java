@@ -46,11 +46,11 @@ final class Outage {
      * @param cutOff workers that fell silent as a group, with their last heartbeat before that;
      *     kept between passes and updated here
      */
-    Outage(Resources now, Silence silence, Instant time, Map<String, Long> cutOff) {
+    Outage(Resources resources, Silence silence, Instant time, Map<String, Long> cutOff) {
         this.silence = silence;
         this.time = time;
         List<Resource<NodeSpec, NodeStatus>> workers =
-                now.list(Type.NODE).stream()
+                resources.list(Type.NODE).stream()
                         .filter(n -> n.spec().worker())
                         .filter(n -> since(n, NodeStatus.State.REMOVED).isEmpty())
                         .toList();

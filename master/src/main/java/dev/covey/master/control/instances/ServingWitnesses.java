@@ -12,7 +12,7 @@ import dev.covey.runtime.resource.Resources;
  * Finds out whether an elastic instance still serves although its worker's agent is silent, as
  * during a restart of the agent. Only nodes that are heard from themselves are believed.
  */
-record ServingWitnesses(Resources now, Silence silence) {
+record ServingWitnesses(Resources resources, Silence silence) {
 
     /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
     boolean confirm(Resource<ContainerSpec, InstanceStatus> instance) {
@@ -26,14 +26,14 @@ record ServingWitnesses(Resources now, Silence silence) {
     }
 
     private boolean passesChecks(String cluster, String instance) {
-        return now.list(Type.LOAD_BALANCER).stream()
+        return resources.list(Type.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
-                .flatMap(balancer -> ObservedBalancer.of(now.view(), balancer.id()).stream())
+                .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer.id()).stream())
                 .filter(report -> report.state().equals("active") && !silence.isLong(report.node()))
                 .anyMatch(report -> report.members().get(instance) == ObservedBalancer.Health.UP);
     }
 
     private boolean isHeard(String instance) {
-        return Crew.node(now, instance).filter(node -> !silence.isLong(node.id())).isPresent();
+        return Crew.node(resources, instance).filter(node -> !silence.isLong(node.id())).isPresent();
     }
 }

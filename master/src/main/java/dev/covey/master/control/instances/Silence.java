@@ -1,7 +1,7 @@
 package dev.covey.master.control.instances;
 
 import dev.covey.master.control.Liveness;
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 
 /**
@@ -35,12 +35,12 @@ record Silence(Liveness liveness, long now) {
 
     /** Returns whether the worker's singleton leases should no longer be renewed. */
     boolean isLong(String node) {
-        return of(node).compareTo(SingletonTimes.WITHDRAWN) >= 0;
+        return of(node).compareTo(SingletonTimeouts.WITHDRAWN) >= 0;
     }
 
     /** Returns whether the worker's singletons are guaranteed to have stopped. */
     boolean isOver(String node) {
-        return of(node).compareTo(SingletonTimes.PLACED_ANEW) >= 0;
+        return of(node).compareTo(SingletonTimeouts.RESCHEDULED) >= 0;
     }
 
     /** Returns whether the worker has been silent for at least {@code time}. */
@@ -54,7 +54,7 @@ record Silence(Liveness liveness, long now) {
         if (isOver(node)) {
             return AGAIN;
         }
-        Duration next = isLong(node) ? SingletonTimes.PLACED_ANEW : SingletonTimes.WITHDRAWN;
+        Duration next = isLong(node) ? SingletonTimeouts.RESCHEDULED : SingletonTimeouts.WITHDRAWN;
         return next.minus(silent).plus(SOON);
     }
 }

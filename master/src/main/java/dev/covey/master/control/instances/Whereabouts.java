@@ -24,7 +24,7 @@ import java.util.Optional;
  * what is being started elsewhere.
  */
 record Whereabouts(
-        Resources now,
+        Resources resources,
         Silence silence,
         Outage outage,
         Withdrawals withdrawals,
@@ -48,7 +48,7 @@ record Whereabouts(
         InstanceStatus said = reported(instance.id(), before);
         if (silence.isOver(node)
                 && said.state() == State.RUNNING
-                && new ServingWitnesses(now, silence).confirm(instance)) {
+                && new ServingWitnesses(resources, silence).confirm(instance)) {
             return new InstanceStatus(
                     State.RUNNING,
                     node,
@@ -96,7 +96,7 @@ record Whereabouts(
     }
 
     private boolean neverStarted(String instance, String node) {
-        return ObservedInstance.of(now.view(), instance)
+        return ObservedInstance.of(resources.view(), instance)
                 .filter(said -> said.node().equals(node) && said.neverStarted())
                 .isPresent();
     }
@@ -141,7 +141,7 @@ record Whereabouts(
     private String whyNotHere(
             Resource<ContainerSpec, InstanceStatus> instance, String node, Need need) {
         boolean emptied =
-                now.get(Type.NODE, node)
+                resources.get(Type.NODE, node)
                         .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
                         .isPresent();
         if (emptied) {
@@ -158,7 +158,7 @@ record Whereabouts(
     }
 
     private boolean isReady(String node) {
-        return now.get(Type.NODE, node)
+        return resources.get(Type.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();
@@ -183,7 +183,7 @@ record Whereabouts(
     /** Returns the status reported by the current worker, ignoring earlier workers. */
     private InstanceStatus reported(String instance, InstanceStatus before) {
         Optional<ObservedInstance> observed =
-                ObservedInstance.of(now.view(), instance)
+                ObservedInstance.of(resources.view(), instance)
                         .filter(said -> said.node().equals(before.node()));
         return new InstanceStatus(
                 observed.map(Whereabouts::state).orElse(State.PENDING),

@@ -1,6 +1,6 @@
 package dev.covey.master.control.instances;
 
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ final class Withdrawals {
     /** Returns whether all of the instance's leases have expired. */
     boolean isOver(String instance, long now) {
         long began = since.computeIfAbsent(instance, _ -> now);
-        return Duration.ofNanos(now - began).compareTo(SingletonTimes.PLACED_ANEW) >= 0;
+        return Duration.ofNanos(now - began).compareTo(SingletonTimeouts.RESCHEDULED) >= 0;
     }
 
     /** Forgets all but those that are still moving. */

@@ -8,9 +8,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -32,36 +32,36 @@ final class Abandonment {
      *
      * @param silence nanoseconds, counted from the start of the leader term at the earliest
      */
-    static boolean isDue(Resource<NodeSpec, NodeStatus> node, long silence, Situation situation) {
+    static boolean isDue(Resource<NodeSpec, NodeStatus> node, long silence, ReconcileContext context) {
         return silence >= WITHIN.toNanos()
                 && node.status()
                         .filter(s -> s.state() == NodeStatus.State.JOINING)
-                        .filter(s -> !situation.time().isBefore(s.since().plus(WITHIN)))
+                        .filter(s -> !context.time().isBefore(s.since().plus(WITHIN)))
                         .isPresent();
     }
 
     /** Returns a plan that deletes the node. */
-    static Plan plan(Resource<NodeSpec, NodeStatus> node, Situation situation) {
-        Draft draft = situation.draft();
+    static ReconcilePlan plan(Resource<NodeSpec, NodeStatus> node, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
         List<Resource<InboundSpec, InboundStatus>> inbounds =
-                situation.resources().list(Type.INBOUND).stream()
+                context.resources().list(Type.INBOUND).stream()
                         .filter(i -> i.spec().node().equals(node.id()))
                         .toList();
-        inbounds.stream().limit(MOST_INBOUNDS).forEach(draft::delete);
+        inbounds.stream().limit(MOST_INBOUNDS).forEach(builder::delete);
         if (inbounds.size() > MOST_INBOUNDS) {
-            return Plan.of(draft, node.name() + " never connected").lookingAgain(Duration.ZERO);
+            return ReconcilePlan.of(builder, node.name() + " never connected").withRequeueAfter(Duration.ZERO);
         }
-        draft.delete(node);
-        situation.resources().list(Type.JOIN_STRING).stream()
+        builder.delete(node);
+        context.resources().list(Type.JOIN_STRING).stream()
                 .filter(s -> s.status().filter(u -> u.usedBy().contains(node.id())).isPresent())
-                .forEach(s -> draft.status(s.key(), s.status().orElseThrow().without(node.id())));
+                .forEach(s -> builder.status(s.key(), s.status().orElseThrow().without(node.id())));
         String text =
                 ("Node '%s' was admitted but did not connect within %d minutes, so it was removed."
                                 + " Join it again.")
                         .formatted(node.name(), WITHIN.toMinutes());
-        situation.event(
-                draft,
+        context.event(
+                builder,
                 new EventSpec(Severity.WARNING, "node_abandoned", node.key().toString(), text));
-        return Plan.of(draft, node.name() + " never connected");
+        return ReconcilePlan.of(builder, node.name() + " never connected");
     }
 }

@@ -14,13 +14,13 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.time.SingletonTimes;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class MembershipController implements Controller {
     public static final String NAME = "membership";
 
     /** Heartbeat timeout, equal to the delay before instances are rescheduled. */
-    public static final Duration MOST_SILENCE = SingletonTimes.PLACED_ANEW;
+    public static final Duration MOST_SILENCE = SingletonTimeouts.RESCHEDULED;
 
     private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
     private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
@@ -69,45 +69,45 @@ public final class MembershipController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
+    public Set<ControllerOutput> outputs() {
         return Set.of(
-                Output.status(Kind.NODE),
-                Output.removal(Kind.NODE),
-                Output.removal(Kind.INBOUND),
-                Output.status(Kind.JOIN_STRING));
+                ControllerOutput.status(Kind.NODE),
+                ControllerOutput.removal(Kind.NODE),
+                ControllerOutput.removal(Kind.INBOUND),
+                ControllerOutput.status(Kind.JOIN_STRING));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.NODE);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(change.id());
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<Resource<NodeSpec, NodeStatus>> node = situation.resources().get(Type.NODE, key);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<Resource<NodeSpec, NodeStatus>> node = context.resources().get(Type.NODE, key);
         if (node.isEmpty() || state(node.get()) == State.REMOVED) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
         Optional<NodeStatus> before = node.get().status();
         Optional<Long> heard = liveness.heard(key);
-        long silence = situation.nanos() - heard.orElse(liveness.since());
-        if (Abandonment.isDue(node.get(), silence, situation) && !inGroup.test(key)) {
-            return Abandonment.plan(node.get(), situation);
+        long silence = context.nanos() - heard.orElse(liveness.since());
+        if (Abandonment.isDue(node.get(), silence, context) && !inGroup.test(key)) {
+            return Abandonment.plan(node.get(), context);
         }
         State now = judge(before.map(NodeStatus::state), heard.isPresent(), silence);
-        NodeStatus status = status(node.get(), now, situation);
-        Draft draft = situation.draft();
-        draft.status(node.get().key(), status);
-        tell(situation, draft, node.get(), status);
+        NodeStatus status = status(node.get(), now, context);
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(node.get().key(), status);
+        tell(context, builder, node.get(), status);
         long left = Math.max(0, MOST_SILENCE.toNanos() - silence);
         Duration look = now == State.READY ? Duration.ofNanos(left) : MOST_SILENCE;
-        return Plan.of(draft, node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
-                .lookingAgain(look.compareTo(CLOCK_LOOK) < 0 ? look.plusMillis(1) : CLOCK_LOOK);
+        return ReconcilePlan.of(builder, node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
+                .withRequeueAfter(look.compareTo(CLOCK_LOOK) < 0 ? look.plusMillis(1) : CLOCK_LOOK);
     }
 
     private static State state(Resource<NodeSpec, NodeStatus> node) {
@@ -127,11 +127,11 @@ public final class MembershipController implements Controller {
         return was == State.READY && late ? State.LOST : was;
     }
 
-    private NodeStatus status(Resource<NodeSpec, NodeStatus> node, State now, Situation situation) {
+    private NodeStatus status(Resource<NodeSpec, NodeStatus> node, State now, ReconcileContext context) {
         Optional<NodeStatus> before = node.status();
         boolean same = before.filter(s -> s.state() == now).isPresent();
-        Instant since = same ? before.get().since() : situation.time();
-        ObservedNode observed = ObservedNode.of(situation.view(), node.id());
+        Instant since = same ? before.get().since() : context.time();
+        ObservedNode observed = ObservedNode.of(context.view(), node.id());
         List<String> warnings = new ArrayList<>(observed.warnings());
         // A pause is over when it is reported, so it only makes an event.
         observed.alerts().stream()
@@ -195,21 +195,21 @@ public final class MembershipController implements Controller {
     }
 
     private static void tell(
-            Situation situation, Draft draft, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
+            ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
         Optional<NodeStatus> before = node.status();
         boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
         String subject = node.key().toString();
         if (changed && now.state() == State.LOST) {
             String text = "Node '%s' is lost. %s".formatted(node.name(), now.why());
-            situation.event(draft, new EventSpec(Severity.ALARM, "node_lost", subject, text));
+            context.event(builder, new EventSpec(Severity.ALARM, "node_lost", subject, text));
         } else if (changed && now.state() == State.READY) {
             String text = "Node '%s' is ready.".formatted(node.name());
-            situation.event(draft, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
+            context.event(builder, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
         }
         Optional<String> warning = clockWarning(now);
         if (warning.isPresent() && before.flatMap(MembershipController::clockWarning).isEmpty()) {
             String text = "Node '%s': %s".formatted(node.name(), warning.get());
-            situation.event(draft, new EventSpec(Severity.ALARM, "clock_offset", subject, text));
+            context.event(builder, new EventSpec(Severity.ALARM, "clock_offset", subject, text));
         }
     }
 }

@@ -17,13 +17,13 @@ import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,12 +56,12 @@ public final class NetworkController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(Key.specPrefix(Kind.SEGMENT)));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(Key.specPrefix(Kind.SEGMENT)));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         Set<String> keys = new TreeSet<>(view.ids(Kind.NETWORK));
         new Resources(view).list(Type.SEGMENT).forEach(s -> keys.add(s.spec().network()));
         return keys;
@@ -69,32 +69,32 @@ public final class NetworkController implements Controller {
 
     /** Requeues all networks, since there are few. */
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return keys(view);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         // Each write has a condition on its own row, so reads need no conditions.
-        Resources now = new Resources(situation.glance());
-        Draft draft = situation.draft();
+        Resources resources = new Resources(context.untrackedView());
+        TransactionBuilder builder = context.newTransaction();
         Map<String, Resource<SegmentSpec, NoStatus>> present = new HashMap<>();
-        now.list(Type.SEGMENT).stream()
+        resources.list(Type.SEGMENT).stream()
                 .filter(s -> s.spec().network().equals(key))
                 .forEach(s -> present.put(s.spec().node(), s));
-        now.get(Type.NETWORK, key).ifPresent(n -> settle(n, now, present, situation, draft));
-        present.values().forEach(draft::delete);
-        return Plan.of(draft, "network membership changed");
+        resources.get(Type.NETWORK, key).ifPresent(n -> settle(n, resources, present, context, builder));
+        present.values().forEach(builder::delete);
+        return ReconcilePlan.of(builder, "network membership changed");
     }
 
     /** Creates or updates the desired segments and removes them from {@code present}. */
     private static void settle(
             Resource<NetworkSpec, NoStatus> network,
-            Resources now,
+            Resources resources,
             Map<String, Resource<SegmentSpec, NoStatus>> present,
-            Situation situation,
-            Draft draft) {
-        List<Resource<InstanceSpec, InstanceStatus>> members = members(now, network.id());
+            ReconcileContext context,
+            TransactionBuilder builder) {
+        List<Resource<InstanceSpec, InstanceStatus>> members = members(resources, network.id());
         List<Neighbour> neighbours =
                 members.stream()
                         .map(i -> new Neighbour(i.name(), i.spec().setting().address()))
@@ -105,25 +105,25 @@ public final class NetworkController implements Controller {
             List<Peer> peers =
                     addresses.entrySet().stream()
                             .filter(other -> !other.getKey().equals(node))
-                            .flatMap(o -> peer(now, o.getKey(), o.getValue()).stream())
+                            .flatMap(o -> peer(resources, o.getKey(), o.getValue()).stream())
                             .sorted(Comparator.comparing(Peer::key))
                             .toList();
             SegmentSpec wanted =
                     new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours);
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
             if (is == null) {
-                String id = situation.id(network.id() + " on " + node);
-                draft.create(ResourceMeta.first(id, network.name(), situation.time()), wanted);
+                String id = context.id(network.id() + " on " + node);
+                builder.create(ResourceMeta.first(id, network.name(), context.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
-                draft.update(is, wanted);
+                builder.update(is, wanted);
             }
         }
     }
 
     /** Returns the network's instances that are placed on a worker. */
     private static List<Resource<InstanceSpec, InstanceStatus>> members(
-            Resources now, String network) {
-        return now.list(Type.INSTANCE).stream()
+            Resources resources, String network) {
+        return resources.list(Type.INSTANCE).stream()
                 .filter(i -> !i.spec().runsInCloud())
                 .filter(i -> i.spec().setting().network().equals(network))
                 .filter(i -> !node(i).isEmpty())
@@ -146,12 +146,12 @@ public final class NetworkController implements Controller {
     }
 
     /** Returns the worker as a tunnel peer; empty until it reports its key. */
-    private static Optional<Peer> peer(Resources now, String node, Set<String> addresses) {
-        return ObservedNode.of(now.view(), node)
+    private static Optional<Peer> peer(Resources resources, String node, Set<String> addresses) {
+        return ObservedNode.of(resources.view(), node)
                 .capacity()
                 .map(ObservedNode.Capacity::tunnelKey)
                 .filter(key -> !key.isEmpty())
-                .flatMap(key -> now.get(Type.NODE, node).map(n -> peer(n.spec(), key, addresses)));
+                .flatMap(key -> resources.get(Type.NODE, node).map(n -> peer(n.spec(), key, addresses)));
     }
 
     private static Peer peer(NodeSpec node, String key, Set<String> addresses) {

@@ -11,11 +11,11 @@ import dev.covey.model.OperationStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ import java.util.Optional;
  * so the next active master can resend an email with an unknown outcome, using the same code and
  * id.
  */
-record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation situation) {
+record CodeByMail(Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
 
     /** The stored state: the epoch of the last send attempt and whether its outcome is known. */
     private record Sent(String epoch, boolean ended) {}
@@ -36,48 +36,48 @@ record CodeByMail(Resource<OperationSpec, OperationStatus> operation, Situation 
     /** Appends the email's outcome to the operation's log. */
     Course told(Course course) {
         Course told = course;
-        for (News news : situation.news()) {
-            if (news.effect() instanceof MailEffect) {
-                told = told.line(line(news));
+        for (EffectUpdate update : situation.news()) {
+            if (update.effect() instanceof MailEffect) {
+                told = told.line(line(update));
             }
         }
         return told;
     }
 
-    private String line(News news) {
-        return switch (news) {
-            case News.Progress progress -> progress.line();
-            case News.Done _ ->
+    private String line(EffectUpdate update) {
+        return switch (update) {
+            case EffectUpdate.Progress progress -> progress.line();
+            case EffectUpdate.Done _ ->
                     "the code was mailed to "
                             + settings().map(m -> String.join(", ", m.to())).orElse("nobody");
-            case News.Failed failed ->
+            case EffectUpdate.Failed failed ->
                     "The code could not be mailed. Run 'covey operation show --code %s' as root on the active master to read it. %s"
                             .formatted(operation.name(), failed.problem().message());
         };
     }
 
     /** Returns a plan that records the email's state and sends it if still pending. */
-    Plan plan(Draft draft, String why) {
+    ReconcilePlan plan(TransactionBuilder builder, String why) {
         Optional<Sent> sent =
                 situation
                         .view()
                         .get(row(operation.id()))
-                        .map(Row::value)
+                        .map(StoreRow::value)
                         .map(v -> Json.read(v, Sent.class));
         if (settings().isEmpty() || sent.filter(Sent::ended).isPresent()) {
-            return Plan.of(draft, why);
+            return ReconcilePlan.of(builder, why);
         }
         boolean ended = situation.news().stream().anyMatch(CodeByMail::isEnd);
         Sent now = new Sent(situation.epoch(), ended);
         if (!sent.equals(Optional.of(now))) {
-            draft.put(row(operation.id()), Json.bytes(now));
+            builder.put(row(operation.id()), Json.bytes(now));
         }
-        Plan plan = Plan.of(draft, why);
+        ReconcilePlan plan = ReconcilePlan.of(builder, why);
         return ended ? plan : plan.with(new MailEffect(row(operation.id()), letter()));
     }
 
-    private static boolean isEnd(News news) {
-        return news.effect() instanceof MailEffect && !(news instanceof News.Progress);
+    private static boolean isEnd(EffectUpdate update) {
+        return update.effect() instanceof MailEffect && !(update instanceof EffectUpdate.Progress);
     }
 
     private Optional<MailSettings> settings() {

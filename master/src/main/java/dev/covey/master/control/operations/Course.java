@@ -3,7 +3,7 @@ package dev.covey.master.control.operations;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.OperationStatus.Stage;
 import dev.covey.model.OperationStatus.State;
-import dev.covey.runtime.control.News;
+import dev.covey.runtime.control.EffectUpdate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,11 +56,11 @@ record Course(OperationStatus status, Instant now) {
     }
 
     /** Applies an update from the running effect. */
-    Course told(News news, boolean cancelled) {
-        return switch (news) {
-            case News.Progress(var effect, String stage, String line) -> at(stage).line(line);
-            case News.Done(var effect, String result) -> done(result);
-            case News.Failed(var effect, var problem) ->
+    Course told(EffectUpdate update, boolean cancelled) {
+        return switch (update) {
+            case EffectUpdate.Progress(var effect, String stage, String line) -> at(stage).line(line);
+            case EffectUpdate.Done(var effect, String result) -> done(result);
+            case EffectUpdate.Failed(var effect, var problem) ->
                     ended(cancelled ? State.CANCELLED : State.FAILED, problem.message());
         };
     }

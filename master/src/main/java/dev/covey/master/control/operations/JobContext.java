@@ -4,7 +4,7 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.Scope;
+import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 
@@ -12,11 +12,11 @@ import dev.covey.runtime.store.Store;
 public final class JobContext {
     private final String operation;
     private final OperationSpec spec;
-    private final Scope scope;
+    private final EffectScope scope;
     private final Store store;
     private String stage = "";
 
-    JobContext(OperationEffect effect, Scope scope, Store store) {
+    JobContext(OperationEffect effect, EffectScope scope, Store store) {
         this.operation = effect.operation();
         this.spec = effect.spec();
         this.scope = scope;
@@ -34,7 +34,7 @@ public final class JobContext {
     }
 
     /** Returns the effect scope, which stops with the leader term. */
-    public Scope scope() {
+    public EffectScope scope() {
         return scope;
     }
 
@@ -47,12 +47,12 @@ public final class JobContext {
     public void stage(String name) throws InterruptedException {
         stage = name;
         step();
-        scope.tell(name, "");
+        scope.reportProgress(name, "");
     }
 
     /** Adds a line without secrets to the log. */
     public void log(String line) {
-        scope.tell(stage, line);
+        scope.reportProgress(stage, line);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.covey.master.control.operations;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.control.Effector;
+import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.store.Store;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +26,8 @@ public final class Jobs {
     }
 
     /** Returns an executor that runs each operation on its own thread. */
-    public Effector effector(Executor threads, Store store) {
-        return Effector.blocking(
+    public EffectExecutor effector(Executor threads, Store store) {
+        return EffectExecutor.blocking(
                 threads,
                 (effect, scope) -> {
                     OperationEffect operation = (OperationEffect) effect;

@@ -13,15 +13,15 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Scope;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,56 +55,56 @@ public final class OperationsController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.OPERATION), Output.rows(OperationEffect.PREFIX));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.OPERATION), ControllerOutput.rows(OperationEffect.PREFIX));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.OPERATION);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(change.id());
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<Resource<OperationSpec, OperationStatus>> operation =
-                situation.resources().get(Type.OPERATION, key);
-        return operation.map(o -> plan(o, situation)).orElseGet(() -> clear(key, situation));
+                context.resources().get(Type.OPERATION, key);
+        return operation.map(o -> plan(o, context)).orElseGet(() -> clear(key, context));
     }
 
-    private static Plan clear(String key, Situation situation) {
-        Draft draft = situation.draft();
-        forget(key, situation, draft);
-        return draft.isEmpty() ? Plan.NOTHING : Plan.of(draft, "the operation is gone");
+    private static ReconcilePlan clear(String key, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        forget(key, context, builder);
+        return builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, "the operation is gone");
     }
 
-    private static void forget(String operation, Situation situation, Draft draft) {
+    private static void forget(String operation, ReconcileContext context, TransactionBuilder builder) {
         Stream.of(OperationEffect.row(operation), CodeByMail.row(operation))
-                .filter(row -> situation.view().get(row).isPresent())
-                .forEach(draft::delete);
+                .filter(row -> context.view().get(row).isPresent())
+                .forEach(builder::delete);
     }
 
-    private Plan plan(Resource<OperationSpec, OperationStatus> operation, Situation situation) {
+    private ReconcilePlan plan(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
         Optional<OperationStatus> status =
                 operation.status().filter(s -> s.attempt() == spec.attempt());
         if (status.isEmpty()) {
-            return begin(operation, situation);
+            return begin(operation, context);
         }
         if (status.get().state().ended()) {
-            return clear(operation.id(), situation);
+            return clear(operation.id(), context);
         }
         if (status.get().state() == State.AWAITING_CODE) {
-            return await(operation, new Course(status.get(), situation.time()), situation);
+            return await(operation, new Course(status.get(), context.time()), context);
         }
-        return goOn(operation, status.get(), situation);
+        return goOn(operation, status.get(), context);
     }
 
-    private Plan begin(Resource<OperationSpec, OperationStatus> operation, Situation situation) {
+    private ReconcilePlan begin(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
         Optional<Job> job = jobs.of(spec.type());
         List<String> log = operation.status().map(OperationStatus::log).orElse(List.of());
@@ -113,79 +113,79 @@ public final class OperationsController implements Controller {
                                 spec.attempt(),
                                 job.map(Job::stages).orElse(List.of()),
                                 log,
-                                situation.time())
-                        .line("attempt %d, epoch %s".formatted(spec.attempt(), situation.epoch()));
+                                context.time())
+                        .line("attempt %d, epoch %s".formatted(spec.attempt(), context.epoch()));
         if (spec.cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), situation);
+            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
         }
         if (job.isEmpty()) {
             String why = "This version does not support the operation '" + spec.type() + "'.";
-            return write(operation, course.ended(State.FAILED, why), situation);
+            return write(operation, course.ended(State.FAILED, why), context);
         }
         return spec.awaitsCode()
-                ? await(operation, course, situation)
-                : write(operation, course, situation);
+                ? await(operation, course, context)
+                : write(operation, course, context);
     }
 
     /**
      * Waits for the confirmation code; cancels the operation when it expires or no tries are left.
      */
-    private static Plan await(
+    private static ReconcilePlan await(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
-            Situation situation) {
+            ReconcileContext context) {
         ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         if (operation.spec().cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), situation);
+            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
         }
         if (code.given()) {
-            return write(operation, course.confirmed(), situation);
+            return write(operation, course.confirmed(), context);
         }
-        if (!code.isOpen(situation.time())) {
+        if (!code.isOpen(context.time())) {
             String why =
                     code.triesLeft() == 0
                             ? "Too many wrong codes were entered."
                             : "The code was not entered in time.";
-            return write(operation, course.ended(State.CANCELLED, why), situation);
+            return write(operation, course.ended(State.CANCELLED, why), context);
         }
-        Duration left = Duration.between(situation.time(), code.until()).plusMillis(1);
-        CodeByMail mail = new CodeByMail(operation, situation);
-        Draft draft = situation.draft();
-        draft.status(operation.key(), mail.told(course.awaiting()).status());
-        return mail.plan(draft, operation.name() + " waits for its code").lookingAgain(left);
+        Duration left = Duration.between(context.time(), code.until()).plusMillis(1);
+        CodeByMail mail = new CodeByMail(operation, context);
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(operation.key(), mail.told(course.awaiting()).status());
+        return mail.plan(builder, operation.name() + " waits for its code").withRequeueAfter(left);
     }
 
-    private Plan goOn(
+    private ReconcilePlan goOn(
             Resource<OperationSpec, OperationStatus> operation,
             OperationStatus status,
-            Situation situation) {
-        Course course = new Course(status, situation.time());
-        if (!isOfThisReign(operation, situation)) {
-            return takeOver(operation, course, situation);
+            ReconcileContext context) {
+        Course course = new Course(status, context.time());
+        if (!isOfThisReign(operation, context)) {
+            return takeOver(operation, course, context);
         }
         boolean told = false;
-        for (News news : situation.news()) {
-            if (news.effect() instanceof OperationEffect effect
+        for (EffectUpdate update : context.news()) {
+            if (update.effect() instanceof OperationEffect effect
                     && effect.spec().attempt() == status.attempt()) {
                 course =
-                        isInterrupted(operation, news)
+                        isInterrupted(operation, update)
                                 ? course.line("leadership was uncertain; resuming")
-                                : course.told(news, operation.spec().cancelled());
+                                : course.told(update, operation.spec().cancelled());
                 told = true;
             }
         }
         return told
-                ? write(operation, course, situation)
-                : Plan.NOTHING.with(new OperationEffect(operation.id(), operation.spec()));
+                ? write(operation, course, context)
+                : ReconcilePlan.NOTHING.with(new OperationEffect(operation.id(), operation.spec()));
     }
 
     /**
      * Returns whether a resumable job stopped only because leadership was unconfirmed. It must then
      * be restarted, by this master or the next, instead of failing.
      */
-    private boolean isInterrupted(Resource<OperationSpec, OperationStatus> operation, News news) {
-        return news instanceof News.Failed(var _, var problem)
-                && problem.code().equals(Scope.UNCONFIRMED)
+    private boolean isInterrupted(Resource<OperationSpec, OperationStatus> operation, EffectUpdate update) {
+        return update instanceof EffectUpdate.Failed(var _, var problem)
+                && problem.code().equals(EffectScope.UNCONFIRMED)
                 && !operation.spec().cancelled()
                 && isResumable(operation);
     }
@@ -195,46 +195,46 @@ public final class OperationsController implements Controller {
     }
 
     private static boolean isOfThisReign(
-            Resource<OperationSpec, OperationStatus> operation, Situation situation) {
-        Running running = new Running(operation.spec().attempt(), situation.epoch());
-        return situation
+            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+        Running running = new Running(operation.spec().attempt(), context.epoch());
+        return context
                 .view()
                 .get(OperationEffect.row(operation.id()))
-                .map(Row::value)
+                .map(StoreRow::value)
                 .map(v -> Json.read(v, Running.class))
                 .equals(Optional.of(running));
     }
 
     /** Resumes or fails an operation started in an earlier leader term. */
-    private Plan takeOver(
+    private ReconcilePlan takeOver(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
-            Situation situation) {
+            ReconcileContext context) {
         if (operation.spec().cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), situation);
+            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
         }
         return isResumable(operation)
                 ? write(
                         operation,
-                        course.line("taken over in epoch " + situation.epoch()),
-                        situation)
+                        course.line("taken over in epoch " + context.epoch()),
+                        context)
                 : write(
                         operation,
                         course.ended(
                                 State.FAILED,
                                 "The active master changed, and this operation cannot be resumed."
                                         + " Retry it."),
-                        situation);
+                        context);
     }
 
     /** Writes the status and, while the operation runs, its marker row. */
-    private static Plan write(
+    private static ReconcilePlan write(
             Resource<OperationSpec, OperationStatus> operation,
             Course course,
-            Situation situation) {
+            ReconcileContext context) {
         OperationStatus now = course.status();
-        Draft draft = situation.draft();
-        draft.status(operation.key(), now);
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(operation.key(), now);
         String row = OperationEffect.row(operation.id());
         String words =
                 "%s '%s' attempt %d: %s"
@@ -244,22 +244,22 @@ public final class OperationsController implements Controller {
                                 now.attempt(),
                                 EnumNames.of(now.state()));
         if (now.state().ended()) {
-            forget(operation.id(), situation, draft);
-            tell(operation, now, situation, draft);
-            return Plan.of(draft, words);
+            forget(operation.id(), context, builder);
+            tell(operation, now, context, builder);
+            return ReconcilePlan.of(builder, words);
         }
-        byte[] running = Json.bytes(new Running(now.attempt(), situation.epoch()));
-        if (!isOfThisReign(operation, situation)) {
-            draft.put(row, running);
+        byte[] running = Json.bytes(new Running(now.attempt(), context.epoch()));
+        if (!isOfThisReign(operation, context)) {
+            builder.put(row, running);
         }
-        return Plan.of(draft, words).with(new OperationEffect(operation.id(), operation.spec()));
+        return ReconcilePlan.of(builder, words).with(new OperationEffect(operation.id(), operation.spec()));
     }
 
     private static void tell(
             Resource<OperationSpec, OperationStatus> operation,
             OperationStatus now,
-            Situation situation,
-            Draft draft) {
+            ReconcileContext context,
+            TransactionBuilder builder) {
         boolean failed = now.state() == State.FAILED;
         Severity severity = failed ? Severity.WARNING : Severity.NOTICE;
         String text =
@@ -269,8 +269,8 @@ public final class OperationsController implements Controller {
                                 operation.spec().type(),
                                 EnumNames.of(now.state()),
                                 failed ? " " + now.result() : "");
-        situation.event(
-                draft,
+        context.event(
+                builder,
                 new EventSpec(severity, "operation_ended", operation.key().toString(), text));
     }
 }

@@ -16,13 +16,13 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -46,17 +46,17 @@ public final class PlacementController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.INBOUND));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.INBOUND));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.INBOUND);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         String id = change.id();
         boolean ofNode =
                 change.key().startsWith(Key.statusPrefix(Kind.NODE))
@@ -64,7 +64,7 @@ public final class PlacementController implements Controller {
         return ofNode ? on(id, view) : List.of(id);
     }
 
-    private static List<String> on(String node, View view) {
+    private static List<String> on(String node, StoreView view) {
         return new Resources(view)
                 .list(Type.INBOUND).stream()
                         .filter(i -> i.spec().node().equals(node))
@@ -73,42 +73,42 @@ public final class PlacementController implements Controller {
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        return situation
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        return context
                 .resources()
                 .get(Type.INBOUND, key)
-                .map(inbound -> plan(inbound, situation))
-                .orElse(Plan.NOTHING);
+                .map(inbound -> plan(inbound, context))
+                .orElse(ReconcilePlan.NOTHING);
     }
 
-    private static Plan plan(Resource<InboundSpec, InboundStatus> inbound, Situation situation) {
+    private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
-                situation.resources().get(Type.NODE, inbound.spec().node());
+                context.resources().get(Type.NODE, inbound.spec().node());
         InboundStatus now =
                 judge(
                         inbound.spec(),
                         node,
-                        ObservedInbound.of(situation.view(), inbound.id()),
-                        ProbeVerdict.of(situation.view(), inbound.id()));
-        Draft draft = situation.draft();
-        draft.status(inbound.key(), now);
+                        ObservedInbound.of(context.view(), inbound.id()),
+                        ProbeVerdict.of(context.view(), inbound.id()));
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
         if (changed && now.state() == State.FAILED) {
-            tell(situation, draft, inbound, now);
+            tell(context, builder, inbound, now);
         }
-        probeEvent(inbound, now).ifPresent(event -> situation.event(draft, event));
+        probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
-        return Plan.of(draft, inbound.name() + " is " + EnumNames.of(now.state()) + why);
+        return ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
     }
 
     private static void tell(
-            Situation situation,
-            Draft draft,
+            ReconcileContext context,
+            TransactionBuilder builder,
             Resource<InboundSpec, InboundStatus> inbound,
             InboundStatus now) {
         String text = "Inbound '%s' is not serving: %s".formatted(inbound.name(), now.why());
-        situation.event(
-                draft,
+        context.event(
+                builder,
                 new EventSpec(Severity.WARNING, "inbound_failed", inbound.key().toString(), text));
     }
 

@@ -14,14 +14,14 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -74,44 +74,44 @@ public final class PruningController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
+    public Set<ControllerOutput> outputs() {
         return Stream.concat(
-                        PRUNED.stream().map(Output::removal),
-                        Stream.of(Output.rows(SecretIndex.TOKEN.prefix())))
+                        PRUNED.stream().map(ControllerOutput::removal),
+                        Stream.of(ControllerOutput.rows(SecretIndex.TOKEN.prefix())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return PRUNED.stream().map(Kind::name).sorted().toList();
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of();
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Kind kind = Kind.valueOf(key);
-        Draft draft = situation.draft();
+        TransactionBuilder builder = context.newTransaction();
         long gone =
                 TIMED.containsKey(kind)
-                        ? oldRows(kind, situation, draft)
-                        : over(kind, situation, draft);
+                        ? oldRows(kind, context, builder)
+                        : over(kind, context, builder);
         String why = "%d %s expired".formatted(gone, kind.plural());
         return gone < MOST_AT_ONCE
-                ? Plan.of(draft, why).lookingAgain(OFTEN)
-                : Plan.of(draft, why).lookingAgain(Duration.ofMillis(50));
+                ? ReconcilePlan.of(builder, why).withRequeueAfter(OFTEN)
+                : ReconcilePlan.of(builder, why).withRequeueAfter(Duration.ofMillis(50));
     }
 
-    private static long oldRows(Kind kind, Situation situation, Draft draft) {
+    private static long oldRows(Kind kind, ReconcileContext context, TransactionBuilder builder) {
         Keep keep = TIMED.getOrDefault(kind, new Keep(0, Duration.ZERO));
-        Map<Boolean, List<Row>> byAnonymous =
-                situation.glance().list(Key.specPrefix(kind)).stream()
+        Map<Boolean, List<StoreRow>> byAnonymous =
+                context.untrackedView().list(Key.specPrefix(kind)).stream()
                         .collect(Collectors.partitioningBy(PruningController::isAnonymous));
-        String oldest = Key.specPrefix(kind) + id(situation.time().minus(keep.time()));
-        List<Row> gone =
+        String oldest = Key.specPrefix(kind) + id(context.time().minus(keep.time()));
+        List<StoreRow> gone =
                 Stream.concat(
                                 expired(
                                         byAnonymous.getOrDefault(false, List.of()),
@@ -123,16 +123,16 @@ public final class PruningController implements Controller {
                                         oldest))
                         .limit(MOST_AT_ONCE)
                         .toList();
-        gone.forEach(row -> draft.expect(row.key(), row.modRevision()).delete(row.key()));
+        gone.forEach(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
         return gone.size();
     }
 
     /** Failed logins have their own limit, so an attacker cannot flush the audit log. */
-    private static boolean isAnonymous(Row row) {
+    private static boolean isAnonymous(StoreRow row) {
         return row.key().endsWith(AuditSpec.ANONYMOUS_ID_SUFFIX);
     }
 
-    private static Stream<Row> expired(List<Row> rows, int most, String oldestKey) {
+    private static Stream<StoreRow> expired(List<StoreRow> rows, int most, String oldestKey) {
         int surplus = Math.max(0, rows.size() - most);
         return Stream.concat(
                 rows.stream().limit(surplus),
@@ -144,16 +144,16 @@ public final class PruningController implements Controller {
         return String.format(Locale.ROOT, "%012x", Math.max(0, at.toEpochMilli()));
     }
 
-    private static long over(Kind kind, Situation situation, Draft draft) {
-        Instant now = situation.time();
+    private static long over(Kind kind, ReconcileContext context, TransactionBuilder builder) {
+        Instant now = context.time();
         Instant past = now.minus(KEPT_AFTER_EXPIRY);
         return switch (kind) {
             case SESSION ->
-                    delete(draft, situation, Type.SESSION, s -> s.spec().expiresAt().isBefore(now));
-            case TOKEN -> tokens(draft, situation, past);
+                    delete(builder, context, Type.SESSION, s -> s.spec().expiresAt().isBefore(now));
+            case TOKEN -> tokens(builder, context, past);
             case JOIN_STRING ->
-                    delete(draft, situation, Type.JOIN_STRING, j -> isOver(j.spec(), past));
-            case OPERATION -> operations(draft, situation);
+                    delete(builder, context, Type.JOIN_STRING, j -> isOver(j.spec(), past));
+            case OPERATION -> operations(builder, context);
             default -> 0;
         };
     }
@@ -162,37 +162,37 @@ public final class PruningController implements Controller {
         return string.expiresAt().isBefore(past);
     }
 
-    private static long tokens(Draft draft, Situation situation, Instant past) {
+    private static long tokens(TransactionBuilder builder, ReconcileContext context, Instant past) {
         List<Resource<TokenSpec, NoStatus>> gone =
                 over(
-                        situation,
+                        context,
                         Type.TOKEN,
                         t -> t.spec().expiresAt().filter(past::isAfter).isPresent());
-        gone.forEach(t -> draft.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
+        gone.forEach(t -> builder.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
         return gone.size();
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> long delete(
-            Draft draft, Situation situation, Type<S, T> type, Predicate<Resource<S, T>> over) {
-        List<Resource<S, T>> gone = over(situation, type, over);
-        gone.forEach(draft::delete);
+            TransactionBuilder builder, ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
+        List<Resource<S, T>> gone = over(context, type, over);
+        gone.forEach(builder::delete);
         return gone.size();
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> over(
-            Situation situation, Type<S, T> type, Predicate<Resource<S, T>> over) {
-        return list(situation, type).stream().filter(over).limit(MOST_AT_ONCE).toList();
+            ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
+        return list(context, type).stream().filter(over).limit(MOST_AT_ONCE).toList();
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
-            Situation situation, Type<S, T> type) {
-        return new Resources(situation.glance()).list(type);
+            ReconcileContext context, Type<S, T> type) {
+        return new Resources(context.untrackedView()).list(type);
     }
 
-    private static long operations(Draft draft, Situation situation) {
-        Instant past = situation.time().minus(OPERATIONS_LAST);
+    private static long operations(TransactionBuilder builder, ReconcileContext context) {
+        Instant past = context.time().minus(OPERATIONS_LAST);
         List<Resource<OperationSpec, OperationStatus>> ended =
-                list(situation, Type.OPERATION).stream()
+                list(context, Type.OPERATION).stream()
                         .filter(o -> o.status().filter(s -> s.state().ended()).isPresent())
                         .sorted(Comparator.comparing(o -> o.meta().createdAt()))
                         .toList();
@@ -205,7 +205,7 @@ public final class PruningController implements Controller {
                                         .filter(o -> o.meta().createdAt().isBefore(past)))
                         .limit(MOST_AT_ONCE)
                         .toList();
-        gone.forEach(draft::delete);
+        gone.forEach(builder::delete);
         return gone.size();
     }
 }

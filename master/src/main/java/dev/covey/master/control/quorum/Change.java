@@ -1,6 +1,6 @@
 package dev.covey.master.control.quorum;
 
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -11,7 +11,7 @@ sealed interface Change {
     String words();
 
     /** Applies the change to the Raft group. */
-    CompletionStage<Void> on(Quorum quorum);
+    CompletionStage<Void> on(QuorumMembership quorum);
 
     /** Adds a node as a learner. */
     record Admit(String node) implements Change {
@@ -21,7 +21,7 @@ sealed interface Change {
         }
 
         @Override
-        public CompletionStage<Void> on(Quorum quorum) {
+        public CompletionStage<Void> on(QuorumMembership quorum) {
             return quorum.addLearner(node);
         }
     }
@@ -34,7 +34,7 @@ sealed interface Change {
         }
 
         @Override
-        public CompletionStage<Void> on(Quorum quorum) {
+        public CompletionStage<Void> on(QuorumMembership quorum) {
             return quorum.promote(nodes);
         }
     }
@@ -47,7 +47,7 @@ sealed interface Change {
         }
 
         @Override
-        public CompletionStage<Void> on(Quorum quorum) {
+        public CompletionStage<Void> on(QuorumMembership quorum) {
             return quorum.remove(node);
         }
     }
@@ -60,7 +60,7 @@ sealed interface Change {
         }
 
         @Override
-        public CompletionStage<Void> on(Quorum quorum) {
+        public CompletionStage<Void> on(QuorumMembership quorum) {
             return quorum.transferLeadership(to);
         }
     }

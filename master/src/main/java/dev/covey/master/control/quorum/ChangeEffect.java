@@ -1,8 +1,8 @@
 package dev.covey.master.control.quorum;
 
 import dev.covey.runtime.control.Effect;
-import dev.covey.runtime.control.Effector;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.quorum.QuorumMembership;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ public final class ChangeEffect implements Effect {
     }
 
     /** Returns the executor for these effects. */
-    public static Effector on(Quorum quorum) {
+    public static EffectExecutor on(QuorumMembership quorum) {
         return (effect, scope) -> {
             Change change = ((ChangeEffect) effect).change;
             return scope.confirm()

@@ -1,8 +1,8 @@
 package dev.covey.master.control.quorum;
 
 import dev.covey.model.json.Json;
-import dev.covey.runtime.store.Row;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,8 +18,8 @@ import java.util.Optional;
 record ChangeRow(String words, String epoch, int attempt, Optional<Instant> retryAt, String error) {
     static final String ROW = "e/quorum";
 
-    static Optional<ChangeRow> of(View view) {
-        return view.get(ROW).map(Row::value).map(v -> Json.read(v, ChangeRow.class));
+    static Optional<ChangeRow> of(StoreView view) {
+        return view.get(ROW).map(StoreRow::value).map(v -> Json.read(v, ChangeRow.class));
     }
 
     byte[] bytes() {

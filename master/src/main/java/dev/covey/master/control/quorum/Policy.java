@@ -3,7 +3,7 @@ package dev.covey.master.control.quorum;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +51,7 @@ final class Policy {
     private Optional<Change> removal() {
         List<String> former =
                 group.members().stream()
-                        .map(Member::node)
+                        .map(QuorumMember::node)
                         .filter(n -> !masters.containsKey(n))
                         .toList();
         Optional<Change> other =
@@ -66,7 +66,7 @@ final class Policy {
         return group.voters().stream()
                 .filter(m -> !m.node().equals(group.self()) && isReady(m.node()))
                 .filter(m -> master(m.node()).filter(n -> n.spec().master()).isPresent())
-                .min(Comparator.comparingLong((Member m) -> m.lag().orElse(Long.MAX_VALUE)))
+                .min(Comparator.comparingLong((QuorumMember m) -> m.lag().orElse(Long.MAX_VALUE)))
                 .map(m -> new Change.HandOver(m.node()));
     }
 
@@ -86,7 +86,7 @@ final class Policy {
         List<String> able =
                 group.members().stream()
                         .filter(m -> !m.votes() && isReady(m.node()) && caughtUp.test(m.node()))
-                        .map(Member::node)
+                        .map(QuorumMember::node)
                         .filter(node -> !isObserver(node))
                         .sorted(Comparator.comparing(this::isWitness).thenComparing(node -> node))
                         .toList();
@@ -119,7 +119,7 @@ final class Policy {
             return Optional.empty();
         }
         return group.voters().stream()
-                .map(Member::node)
+                .map(QuorumMember::node)
                 .filter(node -> !node.equals(group.self()))
                 .findFirst()
                 .map(Change.Remove::new);

@@ -7,14 +7,14 @@ import dev.covey.model.Kind;
 import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.quorum.Quorum;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -37,15 +37,15 @@ public final class QuorumController implements Controller {
 
     private static final int LONGEST_ERROR = 300;
 
-    private final Quorum quorum;
+    private final QuorumMembership quorum;
 
     /** Creates a controller for this Raft group. */
-    public QuorumController(Quorum quorum) {
+    public QuorumController(QuorumMembership quorum) {
         this.quorum = quorum;
     }
 
     /** Returns whether a node's removal from the Raft group is in progress. */
-    public static boolean isRemoving(View view, String node) {
+    public static boolean isRemoving(StoreView view, String node) {
         String words = new Change.Remove(node).words();
         return ChangeRow.of(view).filter(row -> row.words().equals(words)).isPresent();
     }
@@ -64,98 +64,98 @@ public final class QuorumController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(ChangeRow.ROW));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(ChangeRow.ROW));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(GROUP);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(GROUP);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<ChangeRow> row = ChangeRow.of(situation.view());
-        for (News news : situation.news()) {
-            if (row.isPresent() && news instanceof News.Done done) {
-                return ended(situation, row.get(), done);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<ChangeRow> row = ChangeRow.of(context.view());
+        for (EffectUpdate update : context.news()) {
+            if (row.isPresent() && update instanceof EffectUpdate.Done done) {
+                return ended(context, row.get(), done);
             }
-            if (row.isPresent() && news instanceof News.Failed failed) {
-                return failed(situation, row.get(), failed);
+            if (row.isPresent() && update instanceof EffectUpdate.Failed failed) {
+                return failed(context, row.get(), failed);
             }
         }
         Policy policy =
                 new Policy(
                         quorum.view(),
-                        situation.resources().list(Type.NODE),
-                        successors(situation),
+                        context.resources().list(Type.NODE),
+                        successors(context),
                         quorum::caughtUp);
-        Plan plan =
+        ReconcilePlan plan =
                 policy.next()
-                        .map(change -> begin(situation, row, change))
-                        .orElseGet(() -> rest(situation, row));
-        return plan.lookingAgain(policy.isWaiting() ? OFTEN : SELDOM);
+                        .map(change -> begin(context, row, change))
+                        .orElseGet(() -> rest(context, row));
+        return plan.withRequeueAfter(policy.isWaiting() ? OFTEN : SELDOM);
     }
 
     /** Returns the nodes that running operations are promoting to replace a master. */
-    private static Set<String> successors(Situation situation) {
-        return situation.resources().list(Type.OPERATION).stream()
+    private static Set<String> successors(ReconcileContext context) {
+        return context.resources().list(Type.OPERATION).stream()
                 .filter(o -> !o.spec().cancelled())
                 .filter(o -> o.status().filter(s -> s.state() == State.RUNNING).isPresent())
                 .flatMap(o -> o.spec().successor().stream())
                 .collect(Collectors.toSet());
     }
 
-    private static Plan begin(Situation situation, Optional<ChangeRow> before, Change change) {
+    private static ReconcilePlan begin(ReconcileContext context, Optional<ChangeRow> before, Change change) {
         Optional<ChangeRow> same =
                 before.filter(
                         r ->
                                 r.words().equals(change.words())
-                                        && r.epoch().equals(situation.epoch()));
+                                        && r.epoch().equals(context.epoch()));
         boolean waiting =
                 same.flatMap(ChangeRow::retryAt)
-                        .filter(at -> situation.time().isBefore(at))
+                        .filter(at -> context.time().isBefore(at))
                         .isPresent();
         if (waiting) {
-            return Plan.later(OFTEN);
+            return ReconcilePlan.later(OFTEN);
         }
         if (same.isPresent() && same.get().retryAt().isEmpty()) {
-            return Plan.NOTHING.with(effect(change, same.get()));
+            return ReconcilePlan.NOTHING.with(effect(change, same.get()));
         }
         ChangeRow row =
                 new ChangeRow(
                         change.words(),
-                        situation.epoch(),
+                        context.epoch(),
                         same.map(r -> r.attempt() + 1).orElse(1),
                         Optional.empty(),
                         same.map(ChangeRow::error).orElse(""));
-        Draft draft = situation.draft().put(ChangeRow.ROW, row.bytes());
-        return Plan.of(draft, change.words()).with(effect(change, row));
+        TransactionBuilder builder = context.newTransaction().put(ChangeRow.ROW, row.bytes());
+        return ReconcilePlan.of(builder, change.words()).with(effect(change, row));
     }
 
     private static ChangeEffect effect(Change change, ChangeRow row) {
         return new ChangeEffect(change, row.epoch(), row.attempt());
     }
 
-    private static Plan rest(Situation situation, Optional<ChangeRow> row) {
+    private static ReconcilePlan rest(ReconcileContext context, Optional<ChangeRow> row) {
         return row.isEmpty()
-                ? Plan.NOTHING
-                : Plan.of(situation.draft().delete(ChangeRow.ROW), row.get().words() + ": over");
+                ? ReconcilePlan.NOTHING
+                : ReconcilePlan.of(context.newTransaction().delete(ChangeRow.ROW), row.get().words() + ": over");
     }
 
-    private static Plan ended(Situation situation, ChangeRow row, News.Done done) {
-        Draft draft = situation.draft().delete(ChangeRow.ROW);
+    private static ReconcilePlan ended(ReconcileContext context, ChangeRow row, EffectUpdate.Done done) {
+        TransactionBuilder builder = context.newTransaction().delete(ChangeRow.ROW);
         String text = "The group of masters changed: " + row.words() + ".";
-        situation.event(draft, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
-        return Plan.of(draft, done.effect() + ": done").lookingAgain(OFTEN);
+        context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
+        return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
     }
 
-    private static Plan failed(Situation situation, ChangeRow row, News.Failed failed) {
+    private static ReconcilePlan failed(ReconcileContext context, ChangeRow row, EffectUpdate.Failed failed) {
         String error = failed.problem().message();
         String cut = error.substring(0, Math.min(error.length(), LONGEST_ERROR));
         Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MOST_DOUBLINGS));
@@ -164,14 +164,14 @@ public final class QuorumController implements Controller {
                         row.words(),
                         row.epoch(),
                         row.attempt(),
-                        Optional.of(situation.time().plus(pause)),
+                        Optional.of(context.time().plus(pause)),
                         cut);
-        Draft draft = situation.draft().put(ChangeRow.ROW, next.bytes());
+        TransactionBuilder builder = context.newTransaction().put(ChangeRow.ROW, next.bytes());
         if (!row.error().equals(cut)) {
             String text = "The group of masters could not %s: %s".formatted(row.words(), cut);
-            situation.event(
-                    draft, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
+            context.event(
+                    builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
         }
-        return Plan.of(draft, row.words() + " failed: " + cut).lookingAgain(pause);
+        return ReconcilePlan.of(builder, row.words() + " failed: " + cut).withRequeueAfter(pause);
     }
 }

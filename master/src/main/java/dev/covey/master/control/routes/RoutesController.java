@@ -9,13 +9,13 @@ import dev.covey.model.Resource;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -38,17 +38,17 @@ public final class RoutesController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.status(Kind.ROUTE));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.ROUTE));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return view.ids(Kind.ROUTE);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         if (change.key().startsWith(ROUTE)) {
             return List.of(change.id());
         }
@@ -64,20 +64,20 @@ public final class RoutesController implements Controller {
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Resources resources = situation.resources();
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Resources resources = context.resources();
         Key route = new Key(Kind.ROUTE, key);
         if (resources.get(Type.ROUTE, key).isEmpty()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
         List<Resource<InboundSpec, InboundStatus>> inbounds =
                 resources.list(Type.INBOUND).stream()
                         .filter(i -> i.spec().route().equals(key))
                         .toList();
         long live = inbounds.stream().filter(i -> isLive(resources, i)).count();
-        Draft draft = situation.draft();
-        draft.status(route, new RouteStatus(inbounds.size(), Math.toIntExact(live)));
-        return Plan.of(draft, "%s: %d of %d live".formatted(key, live, inbounds.size()));
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(route, new RouteStatus(inbounds.size(), Math.toIntExact(live)));
+        return ReconcilePlan.of(builder, "%s: %d of %d live".formatted(key, live, inbounds.size()));
     }
 
     private static boolean isLive(

@@ -6,12 +6,12 @@ import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -43,41 +43,41 @@ public final class StandInController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.creation(Kind.OPERATION));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(MASTERS);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(MASTERS);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<Vacancy> vacancy = Vacancy.of(situation.resources(), situation.time());
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<Vacancy> vacancy = Vacancy.of(context.resources(), context.time());
         if (vacancy.isPresent()) {
-            return fill(vacancy.get(), situation);
+            return fill(vacancy.get(), context);
         }
-        return Vacancy.mayCome(situation.resources()) ? Plan.later(OFTEN) : Plan.NOTHING;
+        return Vacancy.mayCome(context.resources()) ? ReconcilePlan.later(OFTEN) : ReconcilePlan.NOTHING;
     }
 
-    private static Plan fill(Vacancy vacancy, Situation situation) {
+    private static ReconcilePlan fill(Vacancy vacancy, ReconcileContext context) {
         String lost = vacancy.lost().name();
         String standIn = vacancy.standIn().name();
-        String id = id(vacancy.lost().id(), situation);
+        String id = id(vacancy.lost().id(), context);
         ResourceMeta meta =
                 ResourceMeta.first(
                         id,
                         OperationSpec.MASTER_STAND_IN + "-" + id.substring(0, 8),
-                        situation.time());
-        Draft draft =
-                situation
-                        .draft()
+                        context.time());
+        TransactionBuilder builder =
+                context
+                        .newTransaction()
                         .create(
                                 meta,
                                 OperationSpec.of(
@@ -86,8 +86,8 @@ public final class StandInController implements Controller {
                                         "covey",
                                         OperationSpec.swap(
                                                 vacancy.standIn().id(), vacancy.lost().id())));
-        situation.event(draft, event(id, lost, standIn));
-        return Plan.of(draft, "%s takes the place of %s".formatted(standIn, lost));
+        context.event(builder, event(id, lost, standIn));
+        return ReconcilePlan.of(builder, "%s takes the place of %s".formatted(standIn, lost));
     }
 
     private static EventSpec event(String operation, String lost, String standIn) {
@@ -97,8 +97,8 @@ public final class StandInController implements Controller {
     }
 
     /** Derives the id from the context, so that planning stays deterministic. */
-    private static String id(String lost, Situation situation) {
-        String cause = "stand-in for %s at %s".formatted(lost, situation.time());
+    private static String id(String lost, ReconcileContext context) {
+        String cause = "stand-in for %s at %s".formatted(lost, context.time());
         return UUID.nameUUIDFromBytes(cause.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

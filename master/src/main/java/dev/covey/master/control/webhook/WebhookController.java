@@ -12,15 +12,15 @@ import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.News;
-import dev.covey.runtime.control.Output;
-import dev.covey.runtime.control.Plan;
-import dev.covey.runtime.control.Situation;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Row;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -57,114 +57,114 @@ public final class WebhookController implements Controller {
     }
 
     @Override
-    public Set<Output> outputs() {
-        return Set.of(Output.rows(ROW));
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(ROW));
     }
 
     @Override
-    public Collection<String> keys(View view) {
+    public Collection<String> keys(StoreView view) {
         return List.of(ROW);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, View view) {
+    public Collection<String> touched(RowChange change, StoreView view) {
         return List.of(ROW);
     }
 
     @Override
-    public Plan reconcile(String key, Situation situation) {
-        Optional<Row> row = situation.view().get(ROW);
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<StoreRow> row = context.view().get(ROW);
         Optional<WebhookSettings> settings =
-                new Resources(situation.glance()).ownCluster().flatMap(c -> c.spec().webhook());
+                new Resources(context.untrackedView()).ownCluster().flatMap(c -> c.spec().webhook());
         if (settings.isEmpty()) {
             return row.isEmpty()
-                    ? Plan.NOTHING
-                    : Plan.of(situation.draft().delete(ROW), "the webhook is disabled");
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "the webhook is disabled");
         }
         return row.map(r -> Json.read(r.value(), Progress.class))
                 .map(
                         progress ->
                                 progress.isUnderWay()
-                                        ? goOn(progress, situation)
-                                        : next(progress, settings.get().severity(), situation))
-                .orElseGet(() -> write(begun(situation), situation, "the webhook is enabled"));
+                                        ? goOn(progress, context)
+                                        : next(progress, settings.get().severity(), context))
+                .orElseGet(() -> write(begun(context), context, "the webhook is enabled"));
     }
 
     /** Returns a cursor positioned at the newest event. */
-    private static Progress begun(Situation situation) {
-        List<Row> events = situation.glance().list(EVENTS);
+    private static Progress begun(ReconcileContext context) {
+        List<StoreRow> events = context.untrackedView().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
-        return new Progress(newest, "", "", 0, situation.time());
+        return new Progress(newest, "", "", 0, context.time());
     }
 
-    private static Plan next(Progress progress, Severity least, Situation situation) {
-        Resources resources = new Resources(situation.glance());
+    private static ReconcilePlan next(Progress progress, Severity least, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
         Optional<Resource<EventSpec, NoStatus>> event =
-                situation.glance().list(EVENTS, progress.told(), MOST_EVENTS).stream()
+                context.untrackedView().list(EVENTS, progress.told(), MOST_EVENTS).stream()
                         .flatMap(row -> resources.get(Type.EVENT, row.id()).stream())
                         .filter(e -> e.spec().severity().compareTo(least) >= 0)
                         .filter(e -> !e.spec().reason().equals(FAILED))
                         .findFirst();
         if (event.isEmpty()) {
-            return Plan.NOTHING;
+            return ReconcilePlan.NOTHING;
         }
         Instant settled = event.get().meta().createdAt().plus(SETTLED);
         Instant due = settled.isAfter(progress.notBefore()) ? settled : progress.notBefore();
-        if (situation.time().isBefore(due)) {
-            return Plan.later(Duration.between(situation.time(), due).plusMillis(1));
+        if (context.time().isBefore(due)) {
+            return ReconcilePlan.later(Duration.between(context.time(), due).plusMillis(1));
         }
-        Progress telling = progress.telling(event.get().key().specRow(), situation.epoch());
-        return write(telling, situation, "delivering an event")
+        Progress telling = progress.telling(event.get().key().specRow(), context.epoch());
+        return write(telling, context, "delivering an event")
                 .with(new WebhookEffect(ROW, Message.of(event.get())));
     }
 
-    private static Plan goOn(Progress progress, Situation situation) {
-        for (News news : situation.news()) {
-            if (news instanceof News.Done) {
-                return passed(progress, situation, "an event was delivered");
+    private static ReconcilePlan goOn(Progress progress, ReconcileContext context) {
+        for (EffectUpdate update : context.news()) {
+            if (update instanceof EffectUpdate.Done) {
+                return passed(progress, context, "an event was delivered");
             }
-            if (news instanceof News.Failed(var _, var problem)) {
-                return failed(progress, problem.message(), situation);
+            if (update instanceof EffectUpdate.Failed(var _, var problem)) {
+                return failed(progress, problem.message(), context);
             }
         }
         Optional<WebhookEffect> message =
-                situation
-                        .glance()
+                context
+                        .untrackedView()
                         .get(progress.telling())
-                        .flatMap(row -> new Resources(situation.glance()).get(Type.EVENT, row.id()))
+                        .flatMap(row -> new Resources(context.untrackedView()).get(Type.EVENT, row.id()))
                         .map(event -> new WebhookEffect(ROW, Message.of(event)));
         if (message.isEmpty()) {
-            return passed(progress, situation, "an event was pruned before delivery");
+            return passed(progress, context, "an event was pruned before delivery");
         }
-        return progress.epoch().equals(situation.epoch())
-                ? Plan.NOTHING.with(message.get())
+        return progress.epoch().equals(context.epoch())
+                ? ReconcilePlan.NOTHING.with(message.get())
                 : write(
-                                progress.telling(progress.telling(), situation.epoch()),
-                                situation,
+                                progress.telling(progress.telling(), context.epoch()),
+                                context,
                                 "redelivering an event with an unknown outcome")
                         .with(message.get());
     }
 
     /** Advances the cursor and checks for more events immediately. */
-    private static Plan passed(Progress progress, Situation situation, String why) {
-        return write(progress.taken(situation.time()), situation, why)
-                .lookingAgain(Duration.ofMillis(1));
+    private static ReconcilePlan passed(Progress progress, ReconcileContext context, String why) {
+        return write(progress.taken(context.time()), context, why)
+                .withRequeueAfter(Duration.ofMillis(1));
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static Plan failed(Progress progress, String why, Situation situation) {
-        Progress next = progress.failed(situation.time());
-        Draft draft = situation.draft();
-        draft.put(ROW, Json.bytes(next));
+    private static ReconcilePlan failed(Progress progress, String why, ReconcileContext context) {
+        Progress next = progress.failed(context.time());
+        TransactionBuilder builder = context.newTransaction();
+        builder.put(ROW, Json.bytes(next));
         if (progress.failures() == 0) {
             String text = "Cannot deliver an event to the webhook. " + why;
-            situation.event(draft, new EventSpec(Severity.WARNING, FAILED, "", text));
+            context.event(builder, new EventSpec(Severity.WARNING, FAILED, "", text));
         }
-        return Plan.of(draft, "an event could not be delivered")
-                .lookingAgain(Duration.between(situation.time(), next.notBefore()));
+        return ReconcilePlan.of(builder, "an event could not be delivered")
+                .withRequeueAfter(Duration.between(context.time(), next.notBefore()));
     }
 
-    private static Plan write(Progress progress, Situation situation, String why) {
-        return Plan.of(situation.draft().put(ROW, Json.bytes(progress)), why);
+    private static ReconcilePlan write(Progress progress, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(progress)), why);
     }
 }

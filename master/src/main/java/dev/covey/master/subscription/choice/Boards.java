@@ -3,10 +3,10 @@ package dev.covey.master.subscription.choice;
 import dev.covey.master.telemetry.Telemetry;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.runtime.resource.Decoded;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Condition;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Boards {
     private final Telemetry telemetry;
     private final Clock clock;
     private final String self;
-    private final Decoded decoded = new Decoded();
+    private final ResourceCache cache = new ResourceCache();
     private volatile @Nullable Kept kept;
 
     /**
@@ -57,12 +57,12 @@ public final class Boards {
     }
 
     /** Returns a snapshot at least as recent as the view. */
-    public Board at(View view) {
+    public Board at(StoreView view) {
         Kept last = kept;
         return last != null && current(last, view) ? last.board() : renew(view);
     }
 
-    private boolean current(Kept last, View view) {
+    private boolean current(Kept last, StoreView view) {
         return last.revision() >= view.revision() && weighed(last);
     }
 
@@ -70,7 +70,7 @@ public final class Boards {
         return clock.since(last.nanos()).compareTo(LOADS_LAST) < 0;
     }
 
-    private synchronized Board renew(View view) {
+    private synchronized Board renew(StoreView view) {
         Kept last = kept;
         if (last != null && current(last, view)) {
             return last.board();
@@ -80,7 +80,7 @@ public final class Boards {
         return next.board();
     }
 
-    private Kept follow(Kept last, View view) {
+    private Kept follow(Kept last, StoreView view) {
         if (last.revision() < view.revision() && !unchanged(view, last.revision())) {
             return build(view, last.board().busy());
         }
@@ -90,8 +90,8 @@ public final class Boards {
                 : weigh(last.board().topology(), revision, last.board().busy());
     }
 
-    private Kept build(View view, Set<String> busy) {
-        Topology topology = Topology.of(new Resources(view, decoded), self);
+    private Kept build(StoreView view, Set<String> busy) {
+        Topology topology = Topology.of(new Resources(view, cache), self);
         return weigh(topology, view.revision(), busy);
     }
 
@@ -101,10 +101,10 @@ public final class Boards {
         return new Kept(new Board(topology, busy), revision, nanos);
     }
 
-    private static boolean unchanged(View view, long since) {
+    private static boolean unchanged(StoreView view, long since) {
         return since <= view.revision()
                 && SOURCES.stream()
                         .allMatch(
-                                prefix -> view.holds(new Condition.PrefixUnchanged(prefix, since)));
+                                prefix -> view.holds(new CommitCondition.PrefixUnchanged(prefix, since)));
     }
 }

@@ -30,7 +30,7 @@ public final class RelayCertificateOrder {
      */
     public static CertificateTemplate of(
             Resources resources, String cluster, String node, PublicKey key) {
-        String host = resources.need(Type.NODE, node).spec().publicAddress();
+        String host = resources.require(Type.NODE, node).spec().publicAddress();
         Set<String> hosts =
                 reserved(resources, node).anyMatch(other -> isSame(host, other))
                         ? Set.of()

@@ -10,27 +10,27 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.Condition;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /** The master's end of the {@link RelayProtocol}. Thread-safe; never waits. */
 public record RelayResponder(Subscriptions subscriptions) {
 
     /** Looks up the profile of a token. */
-    public LookupReply lookup(View view, LookupRequest request) {
+    public LookupReply lookup(StoreView view, LookupRequest request) {
         return new LookupReply(
                 view.revision(), subscriptions.find(view, request.token()).map(RelayedProfile::of));
     }
 
     /** Tells a node which of its copies it must delete. */
     public CheckReply check(Resources resources, CheckRequest request) {
-        View view = resources.view();
+        StoreView view = resources.view();
         boolean unchanged =
                 request.since() > 0
                         && request.since() <= view.revision()
                         && view.holds(
-                                new Condition.PrefixUnchanged(
+                                new CommitCondition.PrefixUnchanged(
                                         Key.specPrefix(Kind.USER), request.since()));
         List<String> invalid =
                 request.hashes().stream().filter(hash -> !isValid(resources, hash)).toList();

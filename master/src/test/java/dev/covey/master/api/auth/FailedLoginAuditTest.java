@@ -3,7 +3,7 @@ package dev.covey.master.api.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Type;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryStore;
@@ -17,7 +17,7 @@ class FailedLoginAuditTest {
 
     private final MemoryStore store = MemoryStore.single("m1");
     private final FakeClock time = new FakeClock();
-    private final FailedLoginAudit audit = new FailedLoginAudit(store, time, Ids.secure());
+    private final FailedLoginAudit audit = new FailedLoginAudit(store, time, IdGenerator.secure());
 
     private List<String> lines() {
         audit.flushIfDue();

@@ -8,8 +8,8 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.join.DialProof;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
@@ -30,9 +30,9 @@ final class DialBackTest {
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
     private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("198.51.100.7");
 
-    private final Tasks tasks = new Tasks("dial");
-    private final DialProof proof = DialProof.generate(Ids.secure()::secret);
-    private final DialBack dialBack = new DialBack(tasks, Ids.secure(), Clock.system());
+    private final TaskRunner tasks = new TaskRunner("dial");
+    private final DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
+    private final DialBack dialBack = new DialBack(tasks, IdGenerator.secure(), Clock.system());
     private final List<ServerSocket> doors = new ArrayList<>();
     private final AtomicInteger visits = new AtomicInteger();
 
@@ -91,7 +91,7 @@ final class DialBackTest {
     @Test
     void theMachineThatAskedIsKnownAndNoOtherIs() throws IOException {
         int mine = own(proof);
-        int another = own(DialProof.generate(Ids.secure()::secret));
+        int another = own(DialProof.generate(IdGenerator.secure()::secret));
         int mute = door(visitor -> assertThat(visitor.getInputStream().readNBytes(33)).hasSize(32));
         int chatty = door(visitor -> visitor.getOutputStream().write(new byte[5000]));
         assertThat(dial(HERE, "127.0.0.1", mine, another, mute, chatty, closed()))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -44,7 +44,7 @@ final class Http2Test {
     private static final byte[] CANCEL = {0, 0, 0, 8};
 
     private final TestTls tls = new TestTls();
-    private final Tasks tasks = new Tasks("cancelled");
+    private final TaskRunner tasks = new TaskRunner("cancelled");
     private final CountDownLatch finish = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
     private final HttpServer server =

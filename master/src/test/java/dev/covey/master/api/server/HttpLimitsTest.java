@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.api.http.Request;
 import dev.covey.master.api.http.Response;
-import dev.covey.runtime.task.Tasks;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +44,7 @@ final class HttpLimitsTest {
 
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();
-    private final Tasks tasks = new Tasks("crowd");
+    private final TaskRunner tasks = new TaskRunner("crowd");
     private final HttpServer server =
             HttpServer.start(
                     new HttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),

@@ -11,7 +11,7 @@ import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
+import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSocket;
 final class TestTls {
 
     private final CertificateAuthority authority =
-            CertificateAuthority.create("crowd", Instant.now(), Ids.secure()::secret);
+            CertificateAuthority.create("crowd", Instant.now(), IdGenerator.secure()::secret);
     private final TrustBundle trusted = TrustBundle.of(authority.certificate());
 
     SSLContext server() {
@@ -37,7 +37,7 @@ final class TestTls {
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofHours(1));
-        var leaf = authority.issue(order, Instant.now(), Ids.secure()::secret);
+        var leaf = authority.issue(order, Instant.now(), IdGenerator.secure()::secret);
         return TlsContexts.context(
                 new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
                 new HttpsTrustManager(

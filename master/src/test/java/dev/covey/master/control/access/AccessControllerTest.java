@@ -8,9 +8,9 @@ import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.UserStatus.State;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,18 +18,18 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AccessControllerTest {
-    private final EngineBench bench = new EngineBench(new AccessController());
+    private final EngineFixture bench = new EngineFixture(new AccessController());
 
     private State state() {
         return status().state();
     }
 
     private UserStatus status() {
-        return bench.resources().need(Type.USER, "u").status().orElseThrow();
+        return bench.resources().require(Type.USER, "u").status().orElseThrow();
     }
 
     private void user(long limit, Optional<Instant> expiresAt) {
-        bench.seed.create("u", Seed.userSpec(1, limit, expiresAt));
+        bench.seed.create("u", ResourceSeeder.userSpec(1, limit, expiresAt));
         bench.settle();
     }
 
@@ -54,7 +54,7 @@ class AccessControllerTest {
 
     private void counted(long bytes) {
         Counter counter = new Counter(0, bytes, bytes);
-        bench.seed.commit(new Draft(bench.store.view()).put(Counter.row(1), Json.bytes(counter)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(Counter.row(1), Json.bytes(counter)));
         bench.settle();
     }
 

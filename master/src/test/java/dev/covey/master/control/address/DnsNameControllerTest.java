@@ -13,8 +13,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,9 +26,9 @@ class DnsNameControllerTest {
                     new HostPort("10.0.0.53", 53),
                     "covey",
                     "hmac-sha256",
-                    Seed.sealed("c2VjcmV0"));
+                    ResourceSeeder.sealed("c2VjcmV0"));
 
-    private final EngineBench bench = new EngineBench(new DnsNameController());
+    private final EngineFixture bench = new EngineFixture(new DnsNameController());
 
     private void node(String id, int number, NodeStatus.State state, NodeRole... roles) {
         bench.seed.node(id, roles);

@@ -12,9 +12,9 @@ import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.VirtualIp;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.store.Change;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreTransaction;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class VirtualIpControllerTest {
     private static final VirtualIp IP = new VirtualIp("10.0.0.50", "");
 
-    private final EngineBench bench = new EngineBench(new VirtualIpController("m1"));
+    private final EngineFixture bench = new EngineFixture(new VirtualIpController("m1"));
 
     private void wanted(Optional<VirtualIp> ip) {
         bench.seed.change(
@@ -47,7 +47,7 @@ class VirtualIpControllerTest {
         assertThat(last()).isEqualTo(new HoldEffect(IP, false, 0));
         assertThat(row().node()).isEqualTo("m1");
         assertThat(row().held()).isFalse();
-        bench.started.getLast().scope().tell(HoldEffect.HELD, "");
+        bench.started.getLast().scope().reportProgress(HoldEffect.HELD, "");
         bench.settle();
         assertThat(row().held()).isTrue();
         assertThat(bench.started).hasSize(1);
@@ -61,16 +61,16 @@ class VirtualIpControllerTest {
     void onlyAnotherMachineIsOutwaited() {
         bench.seed.cluster("c");
         wanted(Optional.of(IP));
-        bench.started.getLast().scope().tell(HoldEffect.HELD, "");
+        bench.started.getLast().scope().reportProgress(HoldEffect.HELD, "");
         bench.settle().reign();
         assertThat(last().waits()).as("it had it itself").isFalse();
 
         HeldAddress elsewhere = new HeldAddress(Optional.of(IP), "m2", "0.1", false, 0, true, "");
         byte[] value = Json.bytes(elsewhere);
         bench.store.commit(
-                Transaction.of(
+                StoreTransaction.of(
                         List.of(),
-                        List.of(new Change.Put(HeldAddress.ROW, value)),
+                        List.of(new RowMutation.Put(HeldAddress.ROW, value)),
                         "test",
                         "test"));
         bench.reign();

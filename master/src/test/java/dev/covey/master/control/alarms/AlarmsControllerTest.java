@@ -11,20 +11,20 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AlarmsControllerTest {
-    private final EngineBench bench = new EngineBench(new AlarmsController());
+    private final EngineFixture bench = new EngineFixture(new AlarmsController());
     private int events;
 
     private void happens(Severity severity, String text) {
         String id = "%012x-%04x".formatted(bench.time.now().toEpochMilli(), events++);
         bench.seed.commit(
-                new Draft(bench.store.view())
+                new TransactionBuilder(bench.store.view())
                         .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
         bench.settle();
     }

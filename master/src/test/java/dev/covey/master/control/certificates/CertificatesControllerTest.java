@@ -10,8 +10,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 
 final class CertificatesControllerTest {
 
-    private final EngineBench bench = new EngineBench(new CertificatesController());
+    private final EngineFixture bench = new EngineFixture(new CertificatesController());
     private final Instant now = bench.clock.instant();
 
     private void holds(Use use, Duration life) {
         Item item = new Item(use, "CN=w1", "CN=ca", "f", "k", now, now.plus(life));
-        Draft draft = new Draft(bench.store.view());
-        draft.put(
+        TransactionBuilder builder = new TransactionBuilder(bench.store.view());
+        builder.put(
                 ObservedCertificates.row("w1"),
                 Json.bytes(new ObservedCertificates("w1", List.of(item), List.of("a"))));
-        bench.seed.commit(draft);
+        bench.seed.commit(builder);
         bench.settle();
     }
 

@@ -17,11 +17,11 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,8 +36,8 @@ final class OrdersControllerTest {
 
     private static final String ISSUER = "019a0000-0000-7000-8000-000000000001";
 
-    private final RandomSource chance = new SeededIds(1)::secret;
-    private final EngineBench bench = new EngineBench(new OrdersController());
+    private final RandomSource chance = new SeededIdGenerator(1)::secret;
+    private final EngineFixture bench = new EngineFixture(new OrdersController());
 
     @BeforeEach
     void begin() {
@@ -82,9 +82,9 @@ final class OrdersControllerTest {
                         SERVICE,
                         List.of(names),
                         PemCodec.text(service.issue(order, now, chance)),
-                        Seed.sealed("key"),
-                        Seed.sealed("account"));
-        bench.seed.commit(new Draft(bench.store.view()).put(certificate.put()));
+                        ResourceSeeder.sealed("key"),
+                        ResourceSeeder.sealed("account"));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
         end(State.SUCCEEDED);
     }
 

@@ -28,8 +28,8 @@ import dev.covey.model.ScalingPolicy;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -45,8 +45,8 @@ class StackControllerTest {
     private static final String SHOP = "shop";
     private static final Rollout ROLLING = new Rollout(Rollout.Mode.ROLLING, 1, 0, 0);
 
-    private final EngineBench bench =
-            new EngineBench(
+    private final EngineFixture bench =
+            new EngineFixture(
                     new InstancesController(new NobodyHeard()),
                     new ElasticController((_, _, _) -> heard()),
                     new StackController());
@@ -82,9 +82,9 @@ class StackControllerTest {
     }
 
     private void change(int version, int size, String image) {
-        var cluster = bench.resources().need(Type.CLUSTER, SHOP);
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
         ClusterSpec next = new ElasticClusterSpec(spec(version, size, image));
-        bench.seed.commit(new Draft(bench.store.view()).update(cluster, next));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, next));
     }
 
     private void pass(Duration time) {
@@ -162,12 +162,12 @@ class StackControllerTest {
     @Test
     void itHasAsManyAsItsConnectionsNeed() {
         running();
-        var cluster = bench.resources().need(Type.CLUSTER, SHOP);
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.entrance(), was.rollout());
         bench.seed.commit(
-                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
+                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
         connections = 250;
         pass(Duration.ofMinutes(2));
         assertThat(state().answering()).isEqualTo(5);
@@ -201,8 +201,8 @@ class StackControllerTest {
     @Test
     void itsStackIsRememberedUntilNothingIsLeftAlsoByTheNextMaster() {
         running();
-        var cluster = bench.resources().need(Type.CLUSTER, SHOP);
-        bench.seed.commit(new Draft(bench.store.view()).delete(cluster));
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(cluster));
         mute = true;
         pass(Duration.ofMinutes(1));
         assertThat(images()).isEmpty();

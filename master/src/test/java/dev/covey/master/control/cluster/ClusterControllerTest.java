@@ -15,13 +15,13 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.clustertime.Jump;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.clustertime.ClockJump;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Test;
 
 class ClusterControllerTest {
     private List<String> voters = List.of("m1");
-    private Optional<Jump> jump = Optional.empty();
-    private final EngineBench bench =
-            new EngineBench(
+    private Optional<ClockJump> jump = Optional.empty();
+    private final EngineFixture bench =
+            new EngineFixture(
                     new ClusterController(
                             new Health() {
                                 @Override
@@ -46,19 +46,19 @@ class ClusterControllerTest {
                                 }
 
                                 @Override
-                                public Optional<Jump> jump() {
+                                public Optional<ClockJump> jump() {
                                     return jump;
                                 }
                             }));
 
     private QuorumView group() {
-        List<Member> members =
+        List<QuorumMember> members =
                 Stream.of("m1", "m2", "m3")
                         .map(
                                 id ->
-                                        new Member(
+                                        new QuorumMember(
                                                 PeerSpec.of(id, new HostPort("h", 1)),
-                                                voters.contains(id) ? Seat.VOTER : Seat.LEARNER,
+                                                voters.contains(id) ? VotingRole.VOTER : VotingRole.LEARNER,
                                                 false,
                                                 OptionalLong.empty(),
                                                 Optional.empty()))
@@ -78,7 +78,7 @@ class ClusterControllerTest {
     }
 
     private ClusterStatus status() {
-        return bench.resources().need(Type.OWN_CLUSTER, "c").status().orElseThrow();
+        return bench.resources().require(Type.OWN_CLUSTER, "c").status().orElseThrow();
     }
 
     private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
@@ -180,10 +180,10 @@ class ClusterControllerTest {
     void a_clock_that_is_not_followed_degrades_the_cluster_and_is_written_once() {
         node("m1", NodeStatus.State.READY);
         Instant now = bench.clock.instant();
-        jump = Optional.of(new Jump(now, now, "stepped by 24 h"));
+        jump = Optional.of(new ClockJump(now, now, "stepped by 24 h"));
         bench.pass(Duration.ofSeconds(6));
         long before = bench.store.view().revision();
-        jump = Optional.of(new Jump(now, now, "stepped by 25 h"));
+        jump = Optional.of(new ClockJump(now, now, "stepped by 25 h"));
         bench.pass(Duration.ofSeconds(60));
 
         assertThat(status().state()).isEqualTo(State.DEGRADED);
@@ -199,7 +199,7 @@ class ClusterControllerTest {
     void a_backup_that_failed_and_one_that_is_missing_for_long_are_warned_of() {
         Instant since = bench.clock.instant();
         BackupSchedule daily =
-                new BackupSchedule(since, "/b", 24, 7, Seed.sealed("iron"), Optional.empty());
+                new BackupSchedule(since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
         bench.seed.status(

@@ -11,7 +11,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ final class ElasticControllerTest {
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
         assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are updated.");
-        web.bench.seed.commit(new Draft(web.bench.store.view()).delete(web.instances().getFirst()));
+        web.bench.seed.commit(new TransactionBuilder(web.bench.store.view()).delete(web.instances().getFirst()));
         web.pass(60);
         assertThat(web.running("two")).isEqualTo(1);
     }
@@ -196,10 +196,10 @@ final class ElasticControllerTest {
     void aDrainedWorkerIsEmptiedWhileAsManyAnswer() {
         Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String drained = web.instances().getFirst().status().orElseThrow().node();
-        Resources now = web.bench.resources();
-        var node = now.need(Type.NODE, drained);
+        Resources resources = web.bench.resources();
+        var node = resources.require(Type.NODE, drained);
         web.bench.seed.commit(
-                new Draft(now.view())
+                new TransactionBuilder(resources.view())
                         .update(node, node.spec().withAvailability(NodeSpec.Availability.DRAINED)));
         web.pass(60, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(3));
         assertThat(web.instances())
@@ -211,8 +211,8 @@ final class ElasticControllerTest {
     void nothingIsLeftOfOneThatIsDeleted() {
         Troupe web = new Troupe(2).with(30, 30, "one", Rollout.LAZY).pass(10);
         web.bench.seed.commit(
-                new Draft(web.bench.store.view())
-                        .delete(web.bench.resources().need(Type.CLUSTER, Troupe.WEB)));
+                new TransactionBuilder(web.bench.store.view())
+                        .delete(web.bench.resources().require(Type.CLUSTER, Troupe.WEB)));
         web.bench.settle();
         assertThat(web.instances()).isEmpty();
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER)).isEmpty();

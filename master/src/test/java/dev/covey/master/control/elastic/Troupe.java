@@ -28,9 +28,9 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,8 +72,8 @@ final class Troupe {
     final Map<String, Double> waits = new HashMap<>();
 
     private final Map<String, Long> beats = new HashMap<>();
-    final EngineBench bench =
-            new EngineBench(
+    final EngineFixture bench =
+            new EngineFixture(
                     new InstancesController(liveness()),
                     new FailureHistoryController(),
                     new ElasticController(loads()));
@@ -115,8 +115,8 @@ final class Troupe {
                         .put(id));
     }
 
-    private void put(Change change) {
-        bench.seed.commit(new Draft(bench.store.view()).put((Change.Put) change));
+    private void put(RowMutation mutation) {
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
     }
 
     /** Makes the cluster. */
@@ -175,12 +175,12 @@ final class Troupe {
     }
 
     ElasticSpec wanted() {
-        return bench.resources().need(Type.CLUSTER, WEB).spec().elastic().orElseThrow();
+        return bench.resources().require(Type.CLUSTER, WEB).spec().elastic().orElseThrow();
     }
 
     /** Has it have another number of instances. */
     void resize(int size) {
-        var cluster = bench.resources().need(Type.CLUSTER, WEB);
+        var cluster = bench.resources().require(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ElasticSpec now =
                 new ElasticSpec(
@@ -190,12 +190,12 @@ final class Troupe {
                         was.entrance(),
                         was.rollout());
         bench.seed.commit(
-                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
     /** Has it made of another image. */
     void change(String image, Rollout rollout) {
-        var cluster = bench.resources().need(Type.CLUSTER, WEB);
+        var cluster = bench.resources().require(Type.CLUSTER, WEB);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
         ElasticSpec now =
                 spec(
@@ -205,7 +205,7 @@ final class Troupe {
                         image,
                         rollout);
         bench.seed.commit(
-                new Draft(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
     }
 
     private static ElasticSpec spec(

@@ -123,7 +123,7 @@ final class WorkerDrainTest {
     }
 
     private void checkRemovable(String node) {
-        DeleteNode.checkEmpty(web.bench.resources(), web.bench.resources().need(Type.NODE, node));
+        DeleteNode.checkEmpty(web.bench.resources(), web.bench.resources().require(Type.NODE, node));
     }
 
     private void set(String node, Availability availability) {

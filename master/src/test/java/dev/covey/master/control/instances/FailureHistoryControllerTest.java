@@ -10,14 +10,14 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
+import dev.covey.runtime.control.EngineFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class FailureHistoryControllerTest {
-    private final EngineBench bench = new EngineBench(new FailureHistoryController());
+    private final EngineFixture bench = new EngineFixture(new FailureHistoryController());
 
     private void crash(String id) {
         bench.seed.create(

@@ -19,9 +19,9 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class InstancesControllerTest {
                 }
             };
 
-    private final EngineBench bench = new EngineBench(new InstancesController(heard));
+    private final EngineFixture bench = new EngineFixture(new InstancesController(heard));
 
     @BeforeEach
     void begin() {
@@ -92,8 +92,8 @@ final class InstancesControllerTest {
         bench.settle();
     }
 
-    private void put(Change change) {
-        bench.seed.commit(new Draft(bench.store.view()).put((Change.Put) change));
+    private void put(RowMutation mutation) {
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
         bench.settle();
     }
 
@@ -122,7 +122,7 @@ final class InstancesControllerTest {
     }
 
     private InstanceStatus status(String id) {
-        return bench.resources().need(Type.INSTANCE, id).status().orElseThrow();
+        return bench.resources().require(Type.INSTANCE, id).status().orElseThrow();
     }
 
     @Test

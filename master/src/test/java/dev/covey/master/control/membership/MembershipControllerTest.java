@@ -13,8 +13,8 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,8 +29,8 @@ class MembershipControllerTest {
     private final Map<String, Duration> ahead = new HashMap<>();
     private final Set<String> group = new HashSet<>();
     private long since;
-    private final EngineBench bench =
-            new EngineBench(
+    private final EngineFixture bench =
+            new EngineFixture(
                     new MembershipController(
                             new Liveness() {
                                 @Override
@@ -56,7 +56,7 @@ class MembershipControllerTest {
                             group::contains));
 
     private NodeStatus status() {
-        return bench.resources().need(Type.NODE, "w1").status().orElseThrow();
+        return bench.resources().require(Type.NODE, "w1").status().orElseThrow();
     }
 
     private void beat() {
@@ -65,7 +65,7 @@ class MembershipControllerTest {
 
     private void wake() {
         beat();
-        bench.engine().nudge(MembershipController.NAME, "w1");
+        bench.engine().requeue(MembershipController.NAME, "w1");
         bench.settle();
     }
 
@@ -118,7 +118,7 @@ class MembershipControllerTest {
         bench.pass(Duration.ofSeconds(15));
         assertThat(bench.resources().list(Type.NODE)).isEmpty();
         assertThat(bench.resources().list(Type.INBOUND)).isEmpty();
-        assertThat(bench.resources().need(Type.JOIN_STRING, "j").status())
+        assertThat(bench.resources().require(Type.JOIN_STRING, "j").status())
                 .contains(JoinStringStatus.of(List.of("w0")));
         assertThat(events()).containsExactly("node_abandoned");
     }
@@ -199,8 +199,8 @@ class MembershipControllerTest {
         assertThat(status().since()).isEqualTo(since);
     }
 
-    private Draft report(ObservedNode node) {
-        return new Draft(bench.store.view()).put(ObservedNode.row("w1"), content(node));
+    private TransactionBuilder report(ObservedNode node) {
+        return new TransactionBuilder(bench.store.view()).put(ObservedNode.row("w1"), content(node));
     }
 
     private static byte[] content(ObservedNode node) {

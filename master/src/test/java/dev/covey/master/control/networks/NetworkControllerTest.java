@@ -16,9 +16,9 @@ import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Change;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 final class NetworkControllerTest {
 
-    private final EngineBench bench = new EngineBench(new NetworkController());
+    private final EngineFixture bench = new EngineFixture(new NetworkController());
 
     @BeforeEach
     void begin() {
@@ -40,7 +40,7 @@ final class NetworkControllerTest {
         bench.seed.node(id, NodeRole.WORKER);
         var capacity = new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id));
         var observed = new ObservedNode("1", List.of(), Optional.of(capacity));
-        bench.seed.commit(new Draft(bench.store.view()).put((Change.Put) observed.put(id)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
     }
 
     private static String key(String worker) {

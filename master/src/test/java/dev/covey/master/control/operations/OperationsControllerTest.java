@@ -10,9 +10,9 @@ import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.control.Scope;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +31,8 @@ class OperationsControllerTest {
         }
     }
 
-    private final EngineBench bench =
-            new EngineBench(
+    private final EngineFixture bench =
+            new EngineFixture(
                     new OperationsController(
                             new Jobs(
                                     List.of(
@@ -61,14 +61,14 @@ class OperationsControllerTest {
     }
 
     private OperationStatus status() {
-        return bench.resources().need(Type.OPERATION, "o").status().orElseThrow();
+        return bench.resources().require(Type.OPERATION, "o").status().orElseThrow();
     }
 
     private List<State> stages() {
         return status().stages().stream().map(OperationStatus.Stage::state).toList();
     }
 
-    private EngineBench.Started last() {
+    private EngineFixture.Started last() {
         return bench.started.getLast();
     }
 
@@ -84,8 +84,8 @@ class OperationsControllerTest {
         assertThat(status().state()).isEqualTo(State.RUNNING);
         assertThat(stages()).containsOnly(State.PENDING);
 
-        last().scope().tell("reach", "");
-        last().scope().tell("install", "copying");
+        last().scope().reportProgress("reach", "");
+        last().scope().reportProgress("install", "copying");
         bench.settle();
         assertThat(stages()).containsExactly(State.SUCCEEDED, State.RUNNING, State.PENDING);
         assertThat(status().log()).containsExactly("attempt 1, epoch 1.1", "copying");
@@ -102,7 +102,7 @@ class OperationsControllerTest {
     @Test
     void it_fails_at_the_stage_that_ran_and_may_be_tried_again() {
         start("single");
-        last().scope().tell("reach", "");
+        last().scope().reportProgress("reach", "");
         bench.settle();
         fail("no route to host");
         assertThat(status().state()).isEqualTo(State.FAILED);
@@ -122,10 +122,10 @@ class OperationsControllerTest {
     @Test
     void news_of_an_attempt_that_is_over_change_nothing() {
         start("single");
-        EngineBench.Started first = last();
+        EngineFixture.Started first = last();
         fail("once");
         change(2, false);
-        first.scope().tell("join", "a ghost");
+        first.scope().reportProgress("join", "a ghost");
         bench.settle();
 
         assertThat(status().log()).doesNotContain("a ghost");
@@ -153,7 +153,7 @@ class OperationsControllerTest {
         bench.seed.create("p", OperationSpec.of("single", "x", "a", Map.of()));
         bench.settle();
         bench.reign();
-        OperationStatus other = bench.resources().need(Type.OPERATION, "p").status().orElseThrow();
+        OperationStatus other = bench.resources().require(Type.OPERATION, "p").status().orElseThrow();
         assertThat(other.state()).isEqualTo(State.FAILED);
         assertThat(other.log().getLast()).contains("active master changed");
         assertThat(bench.started).hasSize(4);
@@ -162,7 +162,7 @@ class OperationsControllerTest {
     @Test
     void a_resumable_one_is_begun_again_when_only_who_leads_was_in_doubt() {
         start("resumable");
-        last().scope().tell("install", "");
+        last().scope().reportProgress("install", "");
         doubt();
         assertThat(status().state()).isEqualTo(State.RUNNING);
         assertThat(bench.started).hasSize(2);
@@ -177,7 +177,7 @@ class OperationsControllerTest {
     }
 
     private void doubt() {
-        Problem doubt = new Problem.Conflict(Scope.UNCONFIRMED, "not confirmed");
+        Problem doubt = new Problem.Conflict(EffectScope.UNCONFIRMED, "not confirmed");
         last().end().completeExceptionally(new ProblemException(doubt));
         bench.settle();
     }
@@ -189,7 +189,7 @@ class OperationsControllerTest {
     }
 
     private void startWithCode(int letters) {
-        ConfirmationCode code = ConfirmationCode.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code = ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "x", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();
@@ -230,14 +230,14 @@ class OperationsControllerTest {
         assertThat(bench.started).isEmpty();
     }
 
-    private static String mailed(EngineBench.Started started) {
+    private static String mailed(EngineFixture.Started started) {
         return ((MailEffect) started.effect()).letter().id();
     }
 
     @Test
     void a_code_is_mailed_once_and_again_only_if_nobody_knows_what_became_of_it() {
         bench.seed.cluster("c").mail("c", "ops@example.org");
-        ConfirmationCode code = ConfirmationCode.of(Seed.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code = ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "a to b", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();

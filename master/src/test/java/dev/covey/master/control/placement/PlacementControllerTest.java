@@ -11,9 +11,9 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreTestDsl;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PlacementControllerTest {
-    private final EngineBench bench = new EngineBench(new PlacementController());
+    private final EngineFixture bench = new EngineFixture(new PlacementController());
 
     @BeforeEach
     void oneInboundOnOneWorker() {
@@ -37,16 +37,16 @@ class PlacementControllerTest {
     private void report(long generation, boolean active, String why) {
         ObservedInbound row = new ObservedInbound("w1", generation, active, why);
         bench.seed.commit(
-                new Draft(bench.store.view()).put(ObservedInbound.row("i1"), Json.bytes(row)));
+                new TransactionBuilder(bench.store.view()).put(ObservedInbound.row("i1"), Json.bytes(row)));
         bench.settle();
     }
 
     private InboundStatus status() {
-        return bench.resources().need(Type.INBOUND, "i1").status().orElseThrow();
+        return bench.resources().require(Type.INBOUND, "i1").status().orElseThrow();
     }
 
     private void verdict(ProbeVerdict verdict) {
-        Words.done(bench.store, verdict.change("i1"));
+        StoreTestDsl.done(bench.store, verdict.change("i1"));
         bench.settle();
     }
 

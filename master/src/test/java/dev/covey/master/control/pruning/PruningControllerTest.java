@@ -14,11 +14,11 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.ids.SeededIds;
-import dev.covey.runtime.resource.Draft;
-import dev.covey.runtime.resource.Ordered;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.store.StoreTransaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,12 +28,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PruningControllerTest {
-    private final EngineBench bench = new EngineBench(new PruningController());
-    private final SeededIds ids = new SeededIds(3);
+    private final EngineFixture bench = new EngineFixture(new PruningController());
+    private final SeededIdGenerator ids = new SeededIdGenerator(3);
 
     private void event(Instant at) {
         EventSpec event = new EventSpec(EventSpec.Severity.NOTICE, "test", "", "a test");
-        bench.seed.commit(new Draft(bench.store.view()).event(Ordered.id(at, ids), at, event));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).event(TimeOrderedIds.id(at, ids), at, event));
     }
 
     @Test
@@ -58,10 +58,10 @@ class PruningControllerTest {
         }
         for (int i = 0; i < 5; i++) {
             bench.cluster.hold();
-            Draft line = audit(bench.clock.instant());
+            TransactionBuilder line = audit(bench.clock.instant());
             var written =
                     bench.store.commit(
-                            Transaction.of(line.conditions(), line.changes(), "ada", "a test"));
+                            StoreTransaction.of(line.conditions(), line.changes(), "ada", "a test"));
             bench.pass(Duration.ofMinutes(1));
             bench.cluster.release();
             assertThat(written).isDone();
@@ -77,8 +77,8 @@ class PruningControllerTest {
         bench.seed.commit(audit(now.minusSeconds(1)));
         AuditSpec line = new AuditSpec("network:192.0.2.1", "session.fail", "", "");
         for (int i = 0; i < 2_010; i++) {
-            String id = Ordered.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX;
-            bench.seed.commit(new Draft(bench.store.view()).audit(id, now, line));
+            String id = TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX;
+            bench.seed.commit(new TransactionBuilder(bench.store.view()).audit(id, now, line));
         }
         bench.pass(Duration.ofMinutes(2));
 
@@ -87,9 +87,9 @@ class PruningControllerTest {
                 .anyMatch(kept -> kept.spec().actor().equals("ada"));
     }
 
-    private Draft audit(Instant at) {
+    private TransactionBuilder audit(Instant at) {
         AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
-        return new Draft(bench.store.view()).audit(Ordered.id(at, ids), at, line);
+        return new TransactionBuilder(bench.store.view()).audit(TimeOrderedIds.id(at, ids), at, line);
     }
 
     @Test
@@ -97,7 +97,7 @@ class PruningControllerTest {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
         bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
-        bench.seed.commit(new Draft(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
         bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
         bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
         bench.pass(Duration.ofMinutes(3));

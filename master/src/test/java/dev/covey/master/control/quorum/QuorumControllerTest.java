@@ -11,12 +11,12 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.quorum.Member;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
-import dev.covey.runtime.quorum.Quorum;
+import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.Seat;
+import dev.covey.runtime.quorum.VotingRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -32,15 +32,15 @@ import org.junit.jupiter.api.Test;
 
 class QuorumControllerTest {
     /** A group that does what it is told; the test says who has caught up. */
-    private static final class Group implements Quorum {
-        final Map<String, Member> members = new TreeMap<>();
+    private static final class Group implements QuorumMembership {
+        final Map<String, QuorumMember> members = new TreeMap<>();
         final Set<String> caughtUp = new HashSet<>();
 
-        void set(String node, Seat seat, HostPort... addresses) {
+        void set(String node, VotingRole votingRole, HostPort... addresses) {
             PeerSpec peer = new PeerSpec(node, List.of(addresses));
             boolean leads = node.equals("m1");
             members.put(
-                    node, new Member(peer, seat, leads, OptionalLong.empty(), Optional.empty()));
+                    node, new QuorumMember(peer, votingRole, leads, OptionalLong.empty(), Optional.empty()));
         }
 
         @Override
@@ -76,7 +76,7 @@ class QuorumControllerTest {
     }
 
     private final Group group = new Group();
-    private final EngineBench bench = new EngineBench(new QuorumController(group));
+    private final EngineFixture bench = new EngineFixture(new QuorumController(group));
 
     private static HostPort at(String node) {
         return new HostPort(node + ".example", 8445);
@@ -85,7 +85,7 @@ class QuorumControllerTest {
     @BeforeEach
     void oneMaster() {
         master("m1");
-        group.set("m1", Seat.VOTER, at("m1"));
+        group.set("m1", VotingRole.VOTER, at("m1"));
     }
 
     private void master(String id) {
@@ -107,7 +107,7 @@ class QuorumControllerTest {
 
     private void learner(String id, NodeRole role) {
         node(id, role);
-        group.set(id, Seat.LEARNER, at(id));
+        group.set(id, VotingRole.LEARNER, at(id));
         group.caughtUp.add(id);
     }
 
@@ -162,8 +162,8 @@ class QuorumControllerTest {
         learner("a-witness", NodeRole.WITNESS);
         node("m2", NodeRole.MASTER);
         node("m3", NodeRole.MASTER);
-        group.set("m2", Seat.LEARNER, at("m2"));
-        group.set("m3", Seat.LEARNER, at("m3"));
+        group.set("m2", VotingRole.LEARNER, at("m2"));
+        group.set("m3", VotingRole.LEARNER, at("m3"));
         group.caughtUp.addAll(Set.of("m2", "m3"));
         bench.pass(Duration.ofMinutes(1));
         assertThat(asked()).contains("promote m2 and m3");
@@ -174,7 +174,7 @@ class QuorumControllerTest {
         master("m2");
         assertThat(asked()).containsExactly("admit m2");
 
-        group.set("m2", Seat.LEARNER, at("m2"));
+        group.set("m2", VotingRole.LEARNER, at("m2"));
         group.caughtUp.add("m2");
         done();
         bench.pass(Duration.ofSeconds(30));
@@ -209,7 +209,7 @@ class QuorumControllerTest {
     void a_fourth_master_stands_by_until_a_fifth_is_there() {
         for (String id : List.of("m2", "m3")) {
             learner(id);
-            group.set(id, Seat.VOTER, at(id));
+            group.set(id, VotingRole.VOTER, at(id));
         }
         learner("m4");
         bench.pass(Duration.ofSeconds(5));
@@ -253,7 +253,7 @@ class QuorumControllerTest {
     void an_active_master_that_is_none_any_longer_hands_over() {
         for (String id : List.of("m2", "m3")) {
             learner(id);
-            group.set(id, Seat.VOTER, at(id));
+            group.set(id, VotingRole.VOTER, at(id));
         }
         bench.seed.change(Type.NODE, "m1", n -> n.withRoles(Set.of(NodeRole.WORKER)));
         bench.settle();
@@ -293,8 +293,8 @@ class QuorumControllerTest {
     void of_two_voters_one_remains_unless_a_third_is_on_its_way() {
         learner("m2");
         master("m3");
-        group.set("m2", Seat.VOTER, at("m2"));
-        group.set("m3", Seat.LEARNER, at("m3"));
+        group.set("m2", VotingRole.VOTER, at("m2"));
+        group.set("m3", VotingRole.LEARNER, at("m3"));
         bench.pass(Duration.ofSeconds(11));
         assertThat(asked()).doesNotContain("remove m2");
 

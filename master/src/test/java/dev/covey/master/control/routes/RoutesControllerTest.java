@@ -9,12 +9,12 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
+import dev.covey.runtime.control.EngineFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RoutesControllerTest {
-    private final EngineBench bench = new EngineBench(new RoutesController());
+    private final EngineFixture bench = new EngineFixture(new RoutesController());
 
     @BeforeEach
     void twoRoutesAndTwoInbounds() {
@@ -30,7 +30,7 @@ class RoutesControllerTest {
     }
 
     private RouteStatus status(String route) {
-        return bench.resources().need(Type.ROUTE, route).status().orElseThrow();
+        return bench.resources().require(Type.ROUTE, route).status().orElseThrow();
     }
 
     @Test

@@ -8,14 +8,14 @@ import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineBench;
+import dev.covey.runtime.control.EngineFixture;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class StandInControllerTest {
 
-    private final EngineBench bench = new EngineBench(new StandInController());
+    private final EngineFixture bench = new EngineFixture(new StandInController());
 
     private void is(String node, State state) {
         bench.seed.status(

@@ -11,7 +11,7 @@ import dev.covey.model.OperationStatus;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.Seed;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ final class VacancyTest {
     private static final Instant LOST = Instant.parse("2030-01-01T00:00:00Z");
 
     private final MemoryStore store = MemoryStore.single("m1");
-    private final Seed seed = new Seed(store);
+    private final ResourceSeeder seed = new ResourceSeeder(store);
 
     @BeforeEach
     void lose() {

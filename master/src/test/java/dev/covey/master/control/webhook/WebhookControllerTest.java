@@ -11,8 +11,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
-import dev.covey.runtime.control.EngineBench;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +22,13 @@ class WebhookControllerTest {
     private static final WebhookSettings SETTINGS =
             new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING);
 
-    private final EngineBench bench = new EngineBench(new WebhookController());
+    private final EngineFixture bench = new EngineFixture(new WebhookController());
     private int events;
 
     private void happens(Severity severity, String text) {
         String id = "%012x-%04x".formatted(bench.time.now().toEpochMilli(), events++);
         bench.seed.commit(
-                new Draft(bench.store.view())
+                new TransactionBuilder(bench.store.view())
                         .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
         bench.settle();
     }

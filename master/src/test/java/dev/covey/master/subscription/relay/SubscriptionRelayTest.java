@@ -19,10 +19,10 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
-import dev.covey.runtime.ids.Ids;
-import dev.covey.runtime.resource.Draft;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.View;
+import dev.covey.runtime.store.StoreView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ final class SubscriptionRelayTest {
 
     private SubscriptionRelay boot() {
         return new SubscriptionRelay(
-                this::post, new ProfileCache(directory, 4, village.clock, Ids.secure()::secret));
+                this::post, new ProfileCache(directory, 4, village.clock, IdGenerator.secure()::secret));
     }
 
     private Optional<byte[]> post(String path, byte[] json) {
@@ -60,7 +60,7 @@ final class SubscriptionRelayTest {
             return Optional.empty();
         }
         RelayResponder master = new RelayResponder(village.subscriptions);
-        View view = village.store.view();
+        StoreView view = village.store.view();
         if (path.equals(RelayProtocol.LOOKUP)) {
             return Optional.of(
                     Json.bytes(master.lookup(view, Json.read(json, LookupRequest.class))));
@@ -106,7 +106,7 @@ final class SubscriptionRelayTest {
     void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
         village.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
-        village.seed.commit(new Draft(village.store.view()).delete(village.found(2)));
+        village.seed.commit(new TransactionBuilder(village.store.view()).delete(village.found(2)));
         village.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
 
         relay.dropInvalidCopies();

@@ -1,11 +1,11 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.runtime.store.Incarnation;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.Outcome;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.PreparedTransaction;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.UnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,17 +31,17 @@ import java.util.stream.Stream;
 public final class MemoryCluster {
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, Replica> replicas = new LinkedHashMap<>();
+    private final Map<String, MemoryReplica> replicas = new LinkedHashMap<>();
     private final Executor executor;
     private Set<String> voters;
 
     private KeySpace committed = KeySpace.EMPTY;
 
     /** What the leader has proposed and could still be committed. */
-    private final Deque<Entry> pending = new ArrayDeque<>();
+    private final Deque<LogProposal> pending = new ArrayDeque<>();
 
     /** Proposals from partitioned members. */
-    private final List<Entry> stranded = new ArrayList<>();
+    private final List<LogProposal> stranded = new ArrayList<>();
 
     /** Callbacks to run after the lock is released. */
     private final List<Runnable> outbox = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class MemoryCluster {
     public MemoryCluster(List<String> names, Executor executor) {
         this.executor = executor;
         this.voters = Set.copyOf(names);
-        names.forEach(name -> replicas.put(name, new Replica(name, executor)));
+        names.forEach(name -> replicas.put(name, new MemoryReplica(name, executor)));
     }
 
     /** Members with these names, whose watchers and listeners run at once. */
@@ -71,7 +71,7 @@ public final class MemoryCluster {
     public void add(String name) {
         step(
                 () -> {
-                    Replica replica = new Replica(name, executor);
+                    MemoryReplica replica = new MemoryReplica(name, executor);
                     replica.cut = true;
                     return replicas.putIfAbsent(name, replica);
                 });
@@ -101,7 +101,7 @@ public final class MemoryCluster {
     public void elect(String name) {
         act(
                 () -> {
-                    Replica next = replica(name);
+                    MemoryReplica next = replica(name);
                     if (next.cut || !hasMajority()) {
                         throw new IllegalStateException(name + " cannot reach a majority");
                     }
@@ -109,13 +109,13 @@ public final class MemoryCluster {
                     term++;
                     leader = Optional.of(name);
                     reached().forEach(this::bringUpToDate);
-                    pending.add(new Entry(name, term, null));
+                    pending.add(new LogProposal(name, term, null));
                     commitUnlessHeld();
                 });
     }
 
-    private boolean strandIfCut(Entry entry) {
-        return replica(entry.proposer).cut && stranded.add(entry);
+    private boolean strandIfCut(LogProposal proposal) {
+        return replica(proposal.proposer).cut && stranded.add(proposal);
     }
 
     /** Leaves the members that can be reached without a leader, until the next is elected. */
@@ -135,7 +135,7 @@ public final class MemoryCluster {
     public void restart(String name) {
         act(
                 () -> {
-                    Replica replica = replica(name);
+                    MemoryReplica replica = replica(name);
                     if (leader.equals(Optional.of(name))) {
                         depose();
                     }
@@ -157,16 +157,16 @@ public final class MemoryCluster {
     public void heal(String name) {
         act(
                 () -> {
-                    Replica replica = replica(name);
+                    MemoryReplica replica = replica(name);
                     replica.cut = false;
-                    List<Entry> own =
+                    List<LogProposal> own =
                             stranded.stream().filter(e -> e.proposer.equals(name)).toList();
                     stranded.removeAll(own);
-                    for (Entry entry : own) {
-                        if (entry.term == term) {
-                            pending.add(entry);
-                        } else if (!entry.told) {
-                            tell(entry, entry.unknown());
+                    for (LogProposal proposal : own) {
+                        if (proposal.term == term) {
+                            pending.add(proposal);
+                        } else if (!proposal.told) {
+                            tell(proposal, proposal.unknown());
                         }
                     }
                     bringUpToDate(replica);
@@ -175,7 +175,7 @@ public final class MemoryCluster {
     }
 
     /** Forces a recovery with one member and the given state; members healed later copy it. */
-    public void goOnAlone(String name, KeySpace state) {
+    public void forceRecovery(String name, KeySpace state) {
         act(
                 () -> {
                     dropPending();
@@ -189,7 +189,7 @@ public final class MemoryCluster {
 
     /** Begins the next incarnation on all members, as a restore does. Elect a leader next. */
     public void renew() {
-        step(() -> committed = Incarnation.next(committed));
+        step(() -> committed = StoreIncarnation.next(committed));
     }
 
     /** Suspends automatic commits. */
@@ -221,8 +221,8 @@ public final class MemoryCluster {
         act(
                 () -> {
                     pending.stream()
-                            .filter(entry -> !entry.told)
-                            .forEach(entry -> tell(entry, entry.unknown()));
+                            .filter(proposal -> !proposal.told)
+                            .forEach(proposal -> tell(proposal, proposal.unknown()));
                     pending.clear();
                 });
     }
@@ -234,8 +234,8 @@ public final class MemoryCluster {
         act(
                 () ->
                         Stream.concat(pending.stream(), stranded.stream())
-                                .filter(entry -> entry.proposer.equals(name) && !entry.told)
-                                .forEach(entry -> tell(entry, entry.unknown())));
+                                .filter(proposal -> proposal.proposer.equals(name) && !proposal.told)
+                                .forEach(proposal -> tell(proposal, proposal.unknown())));
     }
 
     /** Reports the outcome of the next {@code count} committed proposals as unknown. */
@@ -243,24 +243,24 @@ public final class MemoryCluster {
         step(() -> answersToLose = count);
     }
 
-    CompletionStage<Outcome> propose(Replica replica, Transaction transaction) {
+    CompletionStage<CommitOutcome> propose(MemoryReplica replica, StoreTransaction transaction) {
         return step(() -> enqueue(replica, transaction));
     }
 
-    private CompletionStage<Outcome> enqueue(Replica replica, Transaction transaction) {
+    private CompletionStage<CommitOutcome> enqueue(MemoryReplica replica, StoreTransaction transaction) {
         Optional<LeaderClaim> claim = replica.claim();
         if (claim.isEmpty()) {
-            return CompletableFuture.completedStage(new Outcome.NotLeader(replica.leader));
+            return CompletableFuture.completedStage(new CommitOutcome.NotLeader(replica.leader));
         }
         var write = new PreparedTransaction(transaction, claim.get(), replica.keys);
-        Optional<Outcome> early = write.earlyOutcome();
+        Optional<CommitOutcome> early = write.earlyOutcome();
         if (early.isPresent()) {
             return CompletableFuture.completedStage(early.get());
         }
-        Entry entry = new Entry(replica.name, replica.term, write);
-        (replica.cut ? stranded : pending).add(entry);
+        LogProposal proposal = new LogProposal(replica.name, replica.term, write);
+        (replica.cut ? stranded : pending).add(proposal);
         commitUnlessHeld();
-        return entry.answer;
+        return proposal.answer;
     }
 
     private void commitUnlessHeld() {
@@ -272,25 +272,25 @@ public final class MemoryCluster {
 
     private boolean commitOne() {
         boolean led = leader.map(this::replica).filter(r -> !r.cut).isPresent();
-        Entry entry = led && hasMajority() ? pending.poll() : null;
-        if (entry == null) {
+        LogProposal proposal = led && hasMajority() ? pending.poll() : null;
+        if (proposal == null) {
             return false;
         }
-        Optional<KeySpace> next = committed.execute(entry.txn(committed));
+        Optional<KeySpace> next = committed.execute(proposal.txn(committed));
         committed = next.orElse(committed);
         reached().forEach(this::bringUpToDate);
-        if (entry.write != null && !entry.told) {
-            Outcome outcome =
+        if (proposal.write != null && !proposal.told) {
+            CommitOutcome outcome =
                     next.isPresent()
-                            ? new Outcome.Done(committed.revision(), false)
-                            : entry.write.explainFailure(committed);
-            tell(entry, answersToLose > 0 ? entry.unknown() : outcome);
+                            ? new CommitOutcome.Done(committed.revision(), false)
+                            : proposal.write.explainFailure(committed);
+            tell(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
             answersToLose = Math.max(0, answersToLose - 1);
         }
         return true;
     }
 
-    private void bringUpToDate(Replica replica) {
+    private void bringUpToDate(MemoryReplica replica) {
         long before = replica.keys.revision();
         replica.keys = committed;
         replica.learn(term, leader);
@@ -298,12 +298,12 @@ public final class MemoryCluster {
         outbox.add(replica.standings::changed);
     }
 
-    private void tell(Entry entry, Outcome answer) {
-        entry.told = true;
-        outbox.add(() -> entry.answer.complete(answer));
+    private void tell(LogProposal proposal, CommitOutcome answer) {
+        proposal.told = true;
+        outbox.add(() -> proposal.answer.complete(answer));
     }
 
-    CompletionStage<Void> confirmedLeader(Replica replica) {
+    CompletionStage<Void> confirmedLeader(MemoryReplica replica) {
         return step(
                 () ->
                         leader.equals(Optional.of(replica.name)) && replica.standing().isActive()
@@ -311,7 +311,7 @@ public final class MemoryCluster {
                                 : unavailable(replica.name + " does not lead"));
     }
 
-    CompletionStage<Void> confirmed(Replica replica) {
+    CompletionStage<Void> confirmed(MemoryReplica replica) {
         return step(
                 () -> {
                     boolean led =
@@ -332,12 +332,12 @@ public final class MemoryCluster {
         return reached().stream().filter(r -> voters.contains(r.name)).count() > voters.size() / 2;
     }
 
-    private List<Replica> reached() {
+    private List<MemoryReplica> reached() {
         return replicas.values().stream().filter(replica -> !replica.cut).toList();
     }
 
-    private Replica replica(String name) {
-        Replica replica = replicas.get(name);
+    private MemoryReplica replica(String name) {
+        MemoryReplica replica = replicas.get(name);
         if (replica == null) {
             throw new IllegalArgumentException("no member " + name);
         }

@@ -1,15 +1,15 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.Batch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.Leadership;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.Transaction;
-import dev.covey.runtime.store.View;
-import dev.covey.runtime.store.Watch;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.StoreWatch;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -18,12 +18,12 @@ import java.util.function.Consumer;
  * The in-memory {@link Store} of one member of a {@link MemoryCluster}, for tests and simulations.
  * Thread-safe.
  */
-public final class MemoryStore implements Store, Leadership {
+public final class MemoryStore implements Store, StoreLeadership {
 
     private final MemoryCluster cluster;
-    private final Replica replica;
+    private final MemoryReplica replica;
 
-    MemoryStore(MemoryCluster cluster, Replica replica) {
+    MemoryStore(MemoryCluster cluster, MemoryReplica replica) {
         this.cluster = cluster;
         this.replica = replica;
     }
@@ -46,37 +46,37 @@ public final class MemoryStore implements Store, Leadership {
     }
 
     @Override
-    public View view() {
+    public StoreView view() {
         return new KeySpaceView(replica.keys);
     }
 
     @Override
-    public CompletionStage<View> confirmedView() {
+    public CompletionStage<StoreView> confirmedView() {
         return cluster.confirmed(replica).thenApply(nothing -> view());
     }
 
     @Override
-    public CompletionStage<Outcome> commit(Transaction transaction) {
+    public CompletionStage<CommitOutcome> commit(StoreTransaction transaction) {
         return cluster.propose(replica, transaction);
     }
 
     @Override
-    public Watch watch(KeyRange keys, long after, Consumer<Batch> consumer) {
+    public StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         return replica.watches.open(keys, after, consumer);
     }
 
     @Override
-    public Leadership leadership() {
+    public StoreLeadership leadership() {
         return this;
     }
 
     @Override
-    public Standing standing() {
+    public LeadershipState leadershipState() {
         return replica.standing();
     }
 
     @Override
-    public Registration onChange(Consumer<Standing> consumer) {
+    public Registration onChange(Consumer<LeadershipState> consumer) {
         return replica.standings.onChange(consumer);
     }
 

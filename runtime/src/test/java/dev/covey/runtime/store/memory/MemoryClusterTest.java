@@ -1,25 +1,25 @@
 package dev.covey.runtime.store.memory;
 
-import static dev.covey.runtime.store.Words.change;
-import static dev.covey.runtime.store.Words.done;
-import static dev.covey.runtime.store.Words.get;
-import static dev.covey.runtime.store.Words.put;
-import static dev.covey.runtime.store.Words.refused;
-import static dev.covey.runtime.store.Words.text;
+import static dev.covey.runtime.store.StoreTestDsl.change;
+import static dev.covey.runtime.store.StoreTestDsl.done;
+import static dev.covey.runtime.store.StoreTestDsl.get;
+import static dev.covey.runtime.store.StoreTestDsl.put;
+import static dev.covey.runtime.store.StoreTestDsl.refused;
+import static dev.covey.runtime.store.StoreTestDsl.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.Batch;
-import dev.covey.runtime.store.Outcome;
-import dev.covey.runtime.store.Recorder;
+import dev.covey.runtime.store.WatchBatch;
+import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.RecordingWatcher;
 import dev.covey.runtime.store.RequestId;
-import dev.covey.runtime.store.Standing;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.Transaction;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.Words;
+import dev.covey.runtime.store.StoreTestDsl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,26 +34,26 @@ class MemoryClusterTest {
     private final Store b = cluster.store("b");
     private final Store c = cluster.store("c");
 
-    private static CompletableFuture<Outcome> commit(Store store, Transaction transaction) {
+    private static CompletableFuture<CommitOutcome> commit(Store store, StoreTransaction transaction) {
         return store.commit(transaction).toCompletableFuture();
     }
 
     @Test
     void nobodyLeadsUntilSomebodyIsElected() {
-        assertThat(a.leadership().standing()).isEqualTo(Standing.NONE);
+        assertThat(a.leadership().leadershipState()).isEqualTo(LeadershipState.NONE);
         assertThat(get(a.commit(change(put("k", "1")))))
-                .isEqualTo(new Outcome.NotLeader(Optional.empty()));
+                .isEqualTo(new CommitOutcome.NotLeader(Optional.empty()));
         assertThatThrownBy(() -> get(a.confirmedView())).isInstanceOf(UnavailableException.class);
         cluster.elect("a");
-        assertThat(a.leadership().standing())
+        assertThat(a.leadership().leadershipState())
                 .isEqualTo(
-                        new Standing(
-                                Standing.Role.LEADER,
+                        new LeadershipState(
+                                LeadershipState.Role.LEADER,
                                 Optional.of(new Epoch(1, 1)),
                                 Optional.of("a")));
-        assertThat(b.leadership().standing())
+        assertThat(b.leadership().leadershipState())
                 .isEqualTo(
-                        new Standing(Standing.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
+                        new LeadershipState(LeadershipState.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
         done(a, put("k", "1"));
     }
 
@@ -61,30 +61,30 @@ class MemoryClusterTest {
     void aLeaderIsNotActiveBeforeItsClaimIsApplied() {
         cluster.hold();
         cluster.elect("a");
-        assertThat(a.leadership().standing().role()).isEqualTo(Standing.Role.LEADER);
-        assertThat(a.leadership().standing().isActive()).isFalse();
+        assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.LEADER);
+        assertThat(a.leadership().leadershipState().isActive()).isFalse();
         assertThatThrownBy(() -> get(a.leadership().confirm()))
                 .isInstanceOf(UnavailableException.class);
         cluster.commitNext();
-        assertThat(a.leadership().standing().epoch()).contains(new Epoch(1, 1));
+        assertThat(a.leadership().leadershipState().epoch()).contains(new Epoch(1, 1));
         get(a.leadership().confirm());
     }
 
     @Test
     void anOldLeaderThatWasCutOffCommitsNothingAndLearnsIt() {
         cluster.elect("a");
-        Epoch old = a.leadership().standing().epoch().orElseThrow();
+        Epoch old = a.leadership().leadershipState().epoch().orElseThrow();
         cluster.cut("a");
-        CompletableFuture<Outcome> lost = commit(a, change(put("k", "old")).under(old));
+        CompletableFuture<CommitOutcome> lost = commit(a, change(put("k", "old")).under(old));
         assertThat(lost).isNotDone();
         assertThatThrownBy(() -> get(a.confirmedView())).isInstanceOf(UnavailableException.class);
         cluster.elect("b");
         done(b, put("k", "new"));
-        assertThat(a.leadership().standing().epoch()).contains(old);
+        assertThat(a.leadership().leadershipState().epoch()).contains(old);
         assertThat(text(a.view(), "k")).isEmpty();
         cluster.heal("a");
-        assertThat(lost).isCompletedWithValue(new Outcome.Unknown(Optional.empty()));
-        assertThat(a.leadership().standing().role()).isEqualTo(Standing.Role.FOLLOWER);
+        assertThat(lost).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
+        assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.FOLLOWER);
         assertThat(text(a.view(), "k")).isEqualTo("new");
         assertThat(refused(b, change(put("k", "late")).under(old)))
                 .isEqualTo(new StoreRefusal.StaleEpoch(Optional.of(new Epoch(1, 2))));
@@ -95,41 +95,41 @@ class MemoryClusterTest {
         cluster.elect("a");
         cluster.cut("a");
         cluster.restart("a");
-        assertThat(a.leadership().standing()).isEqualTo(Standing.NONE);
+        assertThat(a.leadership().leadershipState()).isEqualTo(LeadershipState.NONE);
         cluster.heal("a");
-        assertThat(a.leadership().standing()).isEqualTo(Standing.NONE);
+        assertThat(a.leadership().leadershipState()).isEqualTo(LeadershipState.NONE);
         assertThatThrownBy(() -> get(b.confirmedView())).isInstanceOf(UnavailableException.class);
         cluster.elect("a");
-        assertThat(a.leadership().standing().epoch()).contains(new Epoch(1, 3));
+        assertThat(a.leadership().leadershipState().epoch()).contains(new Epoch(1, 3));
         cluster.restart("b");
-        assertThat(b.leadership().standing()).isEqualTo(Standing.NONE);
+        assertThat(b.leadership().leadershipState()).isEqualTo(LeadershipState.NONE);
         done(a, put("k", "1"));
-        assertThat(b.leadership().standing().leader()).contains("a");
+        assertThat(b.leadership().leadershipState().leader()).contains("a");
     }
 
     @Test
     void whatAReachableLeaderHadUnderWaySurvivesItsSuccessor() {
         cluster.elect("a");
-        Epoch old = a.leadership().standing().epoch().orElseThrow();
+        Epoch old = a.leadership().leadershipState().epoch().orElseThrow();
         cluster.hold();
-        CompletableFuture<Outcome> first = commit(a, change(put("k", "1")).under(old));
+        CompletableFuture<CommitOutcome> first = commit(a, change(put("k", "1")).under(old));
         cluster.elect("b");
         cluster.release();
-        assertThat(first.join()).isInstanceOf(Outcome.Done.class);
+        assertThat(first.join()).isInstanceOf(CommitOutcome.Done.class);
         assertThat(text(b.view(), "k")).isEqualTo("1");
     }
 
     @Test
     void anAnswerThatWasLostIsFoundUnderItsRequestId() {
         cluster.elect("a");
-        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().revision());
-        Transaction increment = change(put("k", "1")).withId(id);
+        RequestId id = RequestId.of("test", "1", StoreTestDsl.bytes(1), a.view().revision());
+        StoreTransaction increment = change(put("k", "1")).withId(id);
         cluster.loseAnswers(1);
-        assertThat(get(a.commit(increment))).isEqualTo(new Outcome.Unknown(Optional.of(id)));
+        assertThat(get(a.commit(increment))).isEqualTo(new CommitOutcome.Unknown(Optional.of(id)));
         cluster.cut("a");
         cluster.elect("b");
-        Outcome found = b.view().outcomeOf(id).orElseThrow();
-        assertThat(found).isInstanceOf(Outcome.Done.class);
+        CommitOutcome found = b.view().outcomeOf(id).orElseThrow();
+        assertThat(found).isInstanceOf(CommitOutcome.Done.class);
         assertThat(get(b.commit(increment))).isEqualTo(found);
         assertThat(b.view().get("k").orElseThrow().version()).isEqualTo(1);
     }
@@ -137,23 +137,23 @@ class MemoryClusterTest {
     @Test
     void whatWasDroppedIsUnknownAndCanBeSentAgainUnderTheSameId() {
         cluster.elect("a");
-        RequestId id = RequestId.of("test", "1", Words.bytes(1), a.view().revision());
-        Transaction transaction = change(put("k", "1")).withId(id);
+        RequestId id = RequestId.of("test", "1", StoreTestDsl.bytes(1), a.view().revision());
+        StoreTransaction transaction = change(put("k", "1")).withId(id);
         cluster.hold();
-        CompletableFuture<Outcome> dropped = commit(a, transaction);
+        CompletableFuture<CommitOutcome> dropped = commit(a, transaction);
         cluster.dropPending();
-        assertThat(dropped).isCompletedWithValue(new Outcome.Unknown(Optional.of(id)));
+        assertThat(dropped).isCompletedWithValue(new CommitOutcome.Unknown(Optional.of(id)));
         cluster.release();
-        assertThat(get(a.commit(transaction))).isEqualTo(new Outcome.Done(3, false));
+        assertThat(get(a.commit(transaction))).isEqualTo(new CommitOutcome.Done(3, false));
     }
 
     @Test
     void anExpiredProposalMayStillBeCommitted() {
         cluster.elect("a");
         cluster.cut("a");
-        CompletableFuture<Outcome> expired = commit(a, change(put("k", "1")));
+        CompletableFuture<CommitOutcome> expired = commit(a, change(put("k", "1")));
         cluster.expire("a");
-        assertThat(expired).isCompletedWithValue(new Outcome.Unknown(Optional.empty()));
+        assertThat(expired).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
         cluster.heal("a");
         assertThat(text(c.view(), "k")).isEqualTo("1");
     }
@@ -164,46 +164,46 @@ class MemoryClusterTest {
         cluster.cut("b");
         done(a, put("k", "1"));
         cluster.cut("c");
-        CompletableFuture<Outcome> waiting = commit(a, change(put("k", "2")));
+        CompletableFuture<CommitOutcome> waiting = commit(a, change(put("k", "2")));
         assertThat(waiting).isNotDone();
         assertThatThrownBy(() -> get(a.leadership().confirm()))
                 .isInstanceOf(UnavailableException.class);
         assertThatThrownBy(() -> cluster.elect("a")).isInstanceOf(IllegalStateException.class);
         assertThat(text(a.view(), "k")).isEqualTo("1");
         cluster.heal("c");
-        assertThat(waiting.join()).isInstanceOf(Outcome.Done.class);
+        assertThat(waiting.join()).isInstanceOf(CommitOutcome.Done.class);
         assertThat(text(c.view(), "k")).isEqualTo("2");
     }
 
     @Test
     void watchesGoOnThroughCuts() {
         cluster.elect("a");
-        Recorder recorder = new Recorder();
-        c.watch(0, "", recorder);
+        RecordingWatcher watcher = new RecordingWatcher();
+        c.watch(0, "", watcher);
         List<Long> revisions = new ArrayList<>();
         revisions.add(done(a, put("k", "1")));
         cluster.cut("c");
         revisions.add(done(a, put("k", "2")));
         cluster.elect("b");
         revisions.add(done(b, put("k", "3")));
-        assertThat(recorder.revisions()).hasSize(1);
+        assertThat(watcher.revisions()).hasSize(1);
         cluster.heal("c");
-        assertThat(recorder.revisions()).isEqualTo(revisions);
+        assertThat(watcher.revisions()).isEqualTo(revisions);
     }
 
     @Test
     void whoListensIsToldOfEachStanding() {
-        List<Standing.Role> roles = new ArrayList<>();
-        var registration = a.leadership().onChange(standing -> roles.add(standing.role()));
+        List<LeadershipState.Role> roles = new ArrayList<>();
+        var registration = a.leadership().onChange(state -> roles.add(state.role()));
         cluster.elect("a");
         cluster.elect("b");
         cluster.depose();
         assertThat(roles)
                 .containsExactly(
-                        Standing.Role.NONE,
-                        Standing.Role.LEADER,
-                        Standing.Role.FOLLOWER,
-                        Standing.Role.NONE);
+                        LeadershipState.Role.NONE,
+                        LeadershipState.Role.LEADER,
+                        LeadershipState.Role.FOLLOWER,
+                        LeadershipState.Role.NONE);
         registration.close();
         cluster.elect("a");
         assertThat(roles).hasSize(4);
@@ -217,7 +217,7 @@ class MemoryClusterTest {
                 0,
                 "",
                 batch -> {
-                    long revision = ((Batch.Changes) batch).revision();
+                    long revision = ((WatchBatch.Changes) batch).revision();
                     if (revision < 10) {
                         assertThat(commit(a, change(put("k", "" + revision)))).isCompleted();
                     }
@@ -230,19 +230,19 @@ class MemoryClusterTest {
     @Test
     void aWatcherThatFailsIsCutOffAndHarmsNobody() {
         cluster.elect("a");
-        Recorder recorder = new Recorder();
+        RecordingWatcher watcher = new RecordingWatcher();
         a.watch(
                 0,
                 "",
                 batch -> {
-                    recorder.accept(batch);
-                    if (batch instanceof Batch.Changes) {
+                    watcher.accept(batch);
+                    if (batch instanceof WatchBatch.Changes) {
                         throw new IllegalStateException("broken");
                     }
                 });
         long revision = done(a, put("k", "1"));
         done(a, put("k", "2"));
-        assertThat(recorder.batches()).hasSize(2);
-        assertThat(recorder.batches().getLast()).isEqualTo(new Batch.CutOff(revision - 1));
+        assertThat(watcher.batches()).hasSize(2);
+        assertThat(watcher.batches().getLast()).isEqualTo(new WatchBatch.CutOff(revision - 1));
     }
 }

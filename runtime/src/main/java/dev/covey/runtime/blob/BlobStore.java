@@ -1,0 +1,165 @@
+package dev.covey.runtime.blob;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A content-addressed directory for large files such as images, named by SHA-256. Partial transfers
+ * are resumable, even after a restart, and a file gets its final name only after verification.
+ * Thread-safe; blocks on disk I/O.
+ */
+public final class BlobStore {
+
+    private static final String PART = ".part";
+
+    private final Path directory;
+    private final Map<String, Part> parts = new HashMap<>();
+
+    /** The running digest and length of a partial file. */
+    private record Part(MessageDigest digest, long length) {}
+
+    /** Creates a store in a directory that need not exist yet. */
+    public BlobStore(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Returns a blob's file if it is complete. */
+    public Optional<Path> find(String digest) {
+        return Optional.of(directory.resolve(digest)).filter(Files::exists);
+    }
+
+    /** Returns how many bytes of a blob have been received. */
+    public synchronized long receivedBytes(String digest) throws IOException {
+        Path whole = directory.resolve(digest);
+        return Files.exists(whole) ? Files.size(whole) : part(digest).length();
+    }
+
+    /**
+     * Appends a chunk, skipping bytes already received, so retries are safe.
+     *
+     * @param total the blob's full size
+     * @param offset the chunk's position
+     * @return the bytes received so far; the total once complete and verified
+     * @throws IOException if the chunk leaves a gap, or if the digest does not match, in which case
+     *     the transfer must restart
+     */
+    public synchronized long append(String digest, long total, long offset, ByteBuffer content)
+            throws IOException {
+        if (find(digest).isPresent()) {
+            return total;
+        }
+        Part part = part(digest);
+        long ahead = offset - part.length();
+        if (ahead > 0 || offset + content.remaining() > total) {
+            throw new IOException(
+                    "expected the chunk after byte %d of %d".formatted(part.length(), total));
+        }
+        ByteBuffer news = content.duplicate();
+        news.position(news.position() + (int) Math.min(news.remaining(), -ahead));
+        long length = write(digest, part, news);
+        if (length == total) {
+            finish(digest);
+        }
+        return length;
+    }
+
+    private long write(String digest, Part part, ByteBuffer news) throws IOException {
+        Files.createDirectories(directory);
+        part.digest().update(news.duplicate());
+        long length = part.length();
+        try (FileChannel file =
+                FileChannel.open(
+                        path(digest), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            while (news.hasRemaining()) {
+                length += file.write(news, length);
+            }
+        } catch (IOException e) {
+            parts.remove(digest); // digested, perhaps not written: read it again
+            throw e;
+        }
+        parts.put(digest, new Part(part.digest(), length));
+        return length;
+    }
+
+    private void finish(String digest) throws IOException {
+        Part part = part(digest);
+        parts.remove(digest);
+        if (!HexFormat.of().formatHex(part.digest().digest()).equals(digest)) {
+            Files.deleteIfExists(path(digest));
+            throw new IOException("the content does not match its digest");
+        }
+        try (RandomAccessFile file = new RandomAccessFile(path(digest).toFile(), "rw")) {
+            file.getFD().sync();
+        }
+        Files.move(path(digest), directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path path(String digest) {
+        return directory.resolve(digest + PART);
+    }
+
+    private Part part(String digest) throws IOException {
+        Part known = parts.get(digest);
+        if (known == null) {
+            known = read(path(digest));
+            parts.put(digest, known);
+        }
+        return known;
+    }
+
+    private static Part read(Path file) throws IOException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            long length = 0;
+            if (Files.exists(file)) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    byte[] buffer = new byte[1 << 16];
+                    for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                        digest.update(buffer, 0, n);
+                        length += n;
+                    }
+                }
+            }
+            return new Part(digest, length);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+
+    /** Deletes every blob except the given ones. */
+    public synchronized void keepOnly(Set<String> digests) throws IOException {
+        for (Path file : all()) {
+            String name = String.valueOf(file.getFileName());
+            String digest = name.endsWith(PART) ? name.substring(0, name.length() - 5) : name;
+            if (!digests.contains(digest)) {
+                parts.remove(digest);
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    private List<Path> all() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

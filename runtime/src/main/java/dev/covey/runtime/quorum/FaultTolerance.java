@@ -1,0 +1,70 @@
+package dev.covey.runtime.quorum;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Computes how many voter or zone failures the Raft group can survive.
+ *
+ * @param votes all voters, reachable or not
+ */
+public record FaultTolerance(List<Vote> votes) {
+
+    /**
+     * One voter.
+     *
+     * @param zone its failure domain; empty if unknown
+     * @param answers whether it is reachable
+     */
+    public record Vote(String zone, boolean answers) {}
+
+    /** Copies the list. */
+    public FaultTolerance {
+        votes = List.copyOf(votes);
+    }
+
+    /** Returns the size of a majority. */
+    public int needed() {
+        return votes.size() / 2 + 1;
+    }
+
+    /** Returns the number of reachable voters. */
+    public int reached() {
+        return (int) answering().count();
+    }
+
+    /** Returns whether a majority is reachable. */
+    public boolean quorate() {
+        return reached() >= needed();
+    }
+
+    /** Returns how many more voters can fail without losing quorum. */
+    public int mayLose() {
+        return Math.max(0, reached() - needed());
+    }
+
+    /**
+     * Returns the zones whose failure would lose quorum, sorted. Empty if any single voter's
+     * failure already would.
+     */
+    public List<String> fatalZones() {
+        return mayLose() == 0
+                ? List.of()
+                : answering()
+                        .map(Vote::zone)
+                        .filter(zone -> !zone.isEmpty())
+                        .distinct()
+                        .filter(zone -> reached() - in(zone) < needed())
+                        .sorted()
+                        .toList();
+    }
+
+    /** Returns the number of reachable voters in a zone. */
+    public int in(String zone) {
+        return (int) answering().filter(vote -> vote.zone().equals(zone)).count();
+    }
+
+    private Stream<Vote> answering() {
+        return votes.stream().filter(Vote::answers);
+    }
+}

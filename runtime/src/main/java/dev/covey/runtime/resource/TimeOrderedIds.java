@@ -1,0 +1,17 @@
+package dev.covey.runtime.resource;
+
+import dev.covey.runtime.ids.IdGenerator;
+import java.time.Instant;
+import java.util.HexFormat;
+
+/** Generates time-ordered ids for events and audit log entries. */
+public final class TimeOrderedIds {
+
+    private TimeOrderedIds() {}
+
+    /** Returns a millisecond timestamp in 12 hexadecimal digits, a dash and 8 random digits. */
+    public static String id(Instant at, IdGenerator ids) {
+        String millis = String.format("%012x", Math.max(0, at.toEpochMilli()) & 0xffff_ffff_ffffL);
+        return millis + "-" + HexFormat.of().formatHex(ids.secret(4));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.covey.runtime.store;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notifies listeners of changes in the local member's leadership state, in order and without
+ * duplicates. Thread-safe.
+ */
+public final class LeadershipNotifier {
+
+    private final Supplier<LeadershipState> look;
+    private final Executor executor;
+    private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates a notifier.
+     *
+     * @param look returns the current state quickly
+     * @param executor runs the listeners, possibly on the calling thread
+     */
+    public LeadershipNotifier(Supplier<LeadershipState> look, Executor executor) {
+        this.look = look;
+        this.executor = executor;
+    }
+
+    /** Signals that the state may have changed. Cheap; safe under any lock if the executor is. */
+    public void changed() {
+        listeners.forEach(listener -> listener.task.wake());
+    }
+
+    /** See {@link StoreLeadership#onChange}. */
+    public StoreLeadership.Registration onChange(Consumer<LeadershipState> consumer) {
+        Listener listener = new Listener(consumer);
+        listeners.add(listener);
+        listener.task.wake();
+        return () -> {
+            listeners.remove(listener);
+            listener.closed = true;
+        };
+    }
+
+    private final class Listener {
+        private final Consumer<LeadershipState> consumer;
+        private final CoalescingTask task = new CoalescingTask(executor, this::tell);
+        private @Nullable LeadershipState told;
+        private volatile boolean closed;
+
+        Listener(Consumer<LeadershipState> consumer) {
+            this.consumer = consumer;
+        }
+
+        private void tell() {
+            LeadershipState now = look.get();
+            if (!closed && !now.equals(told)) {
+                told = now;
+                consumer.accept(now);
+            }
+        }
+    }
+}

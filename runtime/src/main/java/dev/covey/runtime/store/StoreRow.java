@@ -1,0 +1,56 @@
+package dev.covey.runtime.store;
+
+import dev.covey.kv.KeyValue;
+import java.util.Arrays;
+
+/**
+ * A key and its value in the store, with their revisions.
+ *
+ * @param value must not be modified
+ * @param createRevision the revision that created the row
+ * @param modRevision the revision that wrote this value
+ * @param version starts at 1 and is incremented by each put
+ */
+@SuppressWarnings("ArrayRecordComponent") // the bytes are shared with the store, not copied
+public record StoreRow(String key, byte[] value, long createRevision, long modRevision, long version) {
+
+    /** Converts a key-value pair to a row. */
+    public static StoreRow of(KeyValue kv) {
+        return new StoreRow(
+                kv.key().utf8(),
+                kv.value().shared(),
+                kv.createRevision(),
+                kv.modRevision(),
+                kv.version());
+    }
+
+    /** Returns the last segment of the key, which is the resource id. */
+    public String id() {
+        return id(key);
+    }
+
+    static String id(String key) {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StoreRow row
+                && key.equals(row.key)
+                && modRevision == row.modRevision
+                && createRevision == row.createRevision
+                && version == row.version
+                && Arrays.equals(value, row.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return key.hashCode() * 31 + Long.hashCode(modRevision);
+    }
+
+    /** Key and revision; never the value, which may be secret. */
+    @Override
+    public String toString() {
+        return key + "@" + modRevision;
+    }
+}

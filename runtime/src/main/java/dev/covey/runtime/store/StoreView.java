@@ -1,0 +1,58 @@
+package dev.covey.runtime.store;
+
+import dev.covey.kv.Bytes;
+import dev.covey.kv.KeyRange;
+import dev.covey.kv.KeySpace;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/** A snapshot of the store's rows at one revision. Immutable, thread-safe and cheap to keep. */
+public interface StoreView {
+
+    /** Returns the revision of the last change. */
+    long revision();
+
+    /** Rises with every restore, forced recovery and promotion; from 1. */
+    long incarnation();
+
+    /** Returns one row. */
+    Optional<StoreRow> get(String key);
+
+    /** Returns the rows under a prefix, ordered by key. */
+    List<StoreRow> list(String prefix);
+
+    /**
+     * Returns one page of the rows under a prefix, ordered by key.
+     *
+     * @param after the last key of the previous page; empty for the first page
+     */
+    default List<StoreRow> list(String prefix, String after, int limit) {
+        Bytes from = Bytes.of(after.isEmpty() ? prefix : after + '\0');
+        KeyRange range = new KeyRange(from, KeySpaceView.range(prefix).end());
+        return keys().list(range, limit).stream().map(StoreRow::of).toList();
+    }
+
+    /** The ids of the resources of a kind, ordered. */
+    default List<String> ids(Kind kind) {
+        return list(Key.specPrefix(kind)).stream().map(StoreRow::id).toList();
+    }
+
+    /** Returns the outcome of an earlier request with this id; empty if the id is new. */
+    default Optional<CommitOutcome> outcomeOf(RequestId id) {
+        return RequestLog.outcome(keys(), id);
+    }
+
+    /** Evaluates a condition as a transaction at this revision would. */
+    default boolean holds(CommitCondition condition) {
+        return PreparedTransaction.compares(condition).stream().allMatch(keys()::holds);
+    }
+
+    /**
+     * Returns the keys and their history.
+     *
+     * @throws IllegalStateException in a controller, whose reads must all become conditions
+     */
+    KeySpace keys();
+}

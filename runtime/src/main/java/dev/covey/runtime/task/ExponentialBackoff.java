@@ -1,0 +1,25 @@
+package dev.covey.runtime.task;
+
+import dev.covey.runtime.ids.IdGenerator;
+import java.time.Duration;
+
+/**
+ * Computes retry delays that double after each failure, minus up to 50 % random jitter.
+ *
+ * @param first the initial delay
+ * @param longest the maximum delay
+ */
+public record ExponentialBackoff(Duration first, Duration longest) {
+    private static final int MAX_DOUBLINGS = 30;
+
+    /**
+     * Returns the delay after a failure.
+     *
+     * @param before number of consecutive earlier failures
+     */
+    public Duration after(int before, IdGenerator ids) {
+        long doubled = first.toNanos() << Math.min(before, MAX_DOUBLINGS);
+        long most = Math.min(doubled, longest.toNanos());
+        return Duration.ofNanos(most - ids.below(most / 2));
+    }
+}

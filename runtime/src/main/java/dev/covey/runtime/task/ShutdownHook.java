@@ -1,0 +1,39 @@
+package dev.covey.runtime.task;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Supports graceful shutdown: when the JVM starts to exit, it releases a waiting thread and delays
+ * the exit until {@link #done()} or a timeout. Thread-safe.
+ */
+public final class ShutdownHook {
+
+    private final CountDownLatch requested = new CountDownLatch(1);
+    private final CountDownLatch done = new CountDownLatch(1);
+
+    /** Registers the shutdown hook, which waits for at most {@code bound}. */
+    public ShutdownHook(Duration bound) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(bound)));
+    }
+
+    private void end(Duration bound) {
+        requested.countDown();
+        try {
+            boolean _ = done.await(bound.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns a latch that opens when shutdown is requested. */
+    public CountDownLatch requested() {
+        return requested;
+    }
+
+    /** Signals that cleanup has finished. */
+    public void done() {
+        done.countDown();
+    }
+}
