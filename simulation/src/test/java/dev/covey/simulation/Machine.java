@@ -18,9 +18,9 @@ import dev.covey.simulation.worker.Disk;
 import dev.covey.simulation.worker.Dock;
 import dev.covey.simulation.worker.Hardware;
 import dev.covey.simulation.worker.Porter;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
-import dev.covey.wire.server.Caller;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
+import dev.covey.wire.server.AuthenticatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -189,7 +189,7 @@ public final class Machine {
     }
 
     /** Who dials an address at which a machine no longer is finds nobody. */
-    private Line dial(String to, HostPort at, Listener listener) {
+    private MasterStream dial(String to, HostPort at, MasterStreamListener listener) {
         NodeProcess from = process;
         if (from == null) {
             throw new IllegalStateException(name + " does not run");
@@ -197,7 +197,7 @@ public final class Machine {
         Connection connection =
                 new Connection(
                         world.network(),
-                        new Caller(name, ResourceSeeder.pin(name), name + ".example"),
+                        new AuthenticatedNode(name, ResourceSeeder.pin(name), name + ".example"),
                         new Connection.End(name, from),
                         to,
                         listener);

@@ -44,20 +44,20 @@ public final class MastersList {
 
     /** Returns the list as JSON, for the disk and for joining nodes. */
     public static String text(Masters list) {
-        return Json.text(Shape.of(list));
+        return Json.text(JsonForm.of(list));
     }
 
     /** Reads what {@link #text} wrote. */
     public static Masters parse(String text) {
-        return Json.read(Json.utf8(text), Shape.class).list();
+        return Json.read(Json.utf8(text), JsonForm.class).list();
     }
 
-    private record Shape(long revision, List<Entry> masters, String signature) {
+    private record JsonForm(long revision, List<Entry> masters, String signature) {
 
-        static Shape of(Masters list) {
+        static JsonForm of(Masters list) {
             String signature =
                     Base64.getEncoder().encodeToString(list.getSignature().toByteArray());
-            return new Shape(
+            return new JsonForm(
                     list.getRevision(),
                     list.getMastersList().stream().map(Entry::of).toList(),
                     signature);

@@ -3,7 +3,7 @@ package dev.covey.agent.instance;
 import com.google.protobuf.ByteString;
 import dev.covey.agent.session.Errands;
 import dev.covey.runtime.task.TaskRunner;
-import dev.covey.wire.errand.Exchange;
+import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.Said;
@@ -36,11 +36,11 @@ public final class Attendant implements Errands {
     }
 
     @Override
-    public void asked(Errand errand, Supplier<Exchange<Told, Said>> answer) {
+    public void asked(Errand errand, Supplier<BlockingBidiStream<Told, Said>> answer) {
         tasks.execute(
                 () -> {
                     boolean isFree = free.tryAcquire();
-                    try (Exchange<Told, Said> master = answer.get()) {
+                    try (BlockingBidiStream<Told, Said> master = answer.get()) {
                         Reply reply = new Reply(errand.getId(), master);
                         if (isFree) {
                             attend(errand, master, reply);
@@ -59,7 +59,7 @@ public final class Attendant implements Errands {
                 });
     }
 
-    private void attend(Errand errand, Exchange<Told, Said> master, Reply reply)
+    private void attend(Errand errand, BlockingBidiStream<Told, Said> master, Reply reply)
             throws IOException {
         String instance = errand.getInstance();
         try {
@@ -97,11 +97,11 @@ public final class Attendant implements Errands {
     /** Streams the response to one request back to the caller. */
     private static final class Reply implements ImageMaker.Output {
         private final String errand;
-        private final Exchange<Told, Said> master;
+        private final BlockingBidiStream<Told, Said> master;
         private boolean begun;
         private volatile boolean gone;
 
-        Reply(String errand, Exchange<Told, Said> master) {
+        Reply(String errand, BlockingBidiStream<Told, Said> master) {
             this.errand = errand;
             this.master = master;
         }

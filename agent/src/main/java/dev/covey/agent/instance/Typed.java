@@ -1,7 +1,7 @@
 package dev.covey.agent.instance;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.errand.Exchange;
+import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Size;
 import dev.covey.wire.v1.Told;
@@ -19,12 +19,12 @@ final class Typed extends InputStream {
 
     private static final Duration LOOK = Duration.ofMinutes(1);
 
-    private final Exchange<Told, Said> master;
+    private final BlockingBidiStream<Told, Said> master;
     private final Consumer<Size> resized;
     private ByteString left = ByteString.EMPTY;
     private boolean ended;
 
-    Typed(Exchange<Told, Said> master, Consumer<Size> resized) {
+    Typed(BlockingBidiStream<Told, Said> master, Consumer<Size> resized) {
         this.master = master;
         this.resized = resized;
     }
@@ -53,7 +53,7 @@ final class Typed extends InputStream {
         try {
             Optional<Told> told = master.next(LOOK);
             if (told.isEmpty()) {
-                ended = master.isOver();
+                ended = master.isExhausted();
                 return;
             }
             switch (told.get().getWhatCase()) {

@@ -1,6 +1,6 @@
 package dev.covey.agent.session;
 
-import dev.covey.wire.errand.Exchange;
+import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
@@ -21,5 +21,5 @@ public interface Errands {
      *
      * @param answer opens the reply stream; call it at most once
      */
-    void asked(Errand errand, Supplier<Exchange<Told, Said>> answer);
+    void asked(Errand errand, Supplier<BlockingBidiStream<Told, Said>> answer);
 }

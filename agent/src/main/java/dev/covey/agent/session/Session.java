@@ -4,9 +4,9 @@ import dev.covey.agent.session.MasterBook.Door;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.SetHash;
-import dev.covey.wire.client.Dialer;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
+import dev.covey.wire.client.MasterDialer;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.v1.FromMaster;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class Session implements StepLoop.Step {
     private static final ExponentialBackoff AGAIN = new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final Duration FOR_EVER = Duration.ofHours(1);
 
-    private final Dialer dialer;
+    private final MasterDialer dialer;
     private final MasterBook book;
     private final Talk.Parts parts;
     private final Removal removal;
@@ -51,7 +51,7 @@ public final class Session implements StepLoop.Step {
     private volatile Standing standing = new Standing(false, "", "no master dialled yet");
     private volatile Optional<String> duplicate = Optional.empty();
     private long connection;
-    private @Nullable Line line;
+    private @Nullable MasterStream stream;
     private @Nullable Talk talk;
     private List<Door> round = List.of();
     private String avoided = "";
@@ -79,7 +79,7 @@ public final class Session implements StepLoop.Step {
     private record Heard(long connection, Optional<FromMaster> message, String why) {}
 
     /** Creates a connector. It dials on its first step. */
-    public Session(Dialer dialer, MasterBook book, Talk.Parts parts, Removal removal) {
+    public Session(MasterDialer dialer, MasterBook book, Talk.Parts parts, Removal removal) {
         this.dialer = dialer;
         this.book = book;
         this.parts = parts;
@@ -200,13 +200,13 @@ public final class Session implements StepLoop.Step {
     private void dial(Door door, long now) {
         long id = ++connection;
         standing = new Standing(false, door.master(), standing.why());
-        Line opened =
+        MasterStream opened =
                 dialer.dial(
                         door.master(),
                         door.address(),
-                        new Listener() {
+                        new MasterStreamListener() {
                             @Override
-                            public void heard(FromMaster message) {
+                            public void onMessage(FromMaster message) {
                                 post(new Heard(id, Optional.of(message), ""));
                             }
 
@@ -215,7 +215,7 @@ public final class Session implements StepLoop.Step {
                                 post(new Heard(id, Optional.empty(), why));
                             }
                         });
-        line = opened;
+        stream = opened;
         talk = new Talk(parts, book, opened, now);
     }
 
@@ -223,7 +223,7 @@ public final class Session implements StepLoop.Step {
         if (waiting.incrementAndGet() > MOST_WAITING) {
             // Disconnect from a master that floods the agent, and drop the message.
             waiting.decrementAndGet();
-            Line flooding = line;
+            MasterStream flooding = stream;
             if (flooding != null) {
                 flooding.close();
             }
@@ -249,12 +249,12 @@ public final class Session implements StepLoop.Step {
 
     /** Closes the session and returns whether it had been stable. */
     private boolean hangUp(String why, long now) {
-        Line ended = line;
+        MasterStream ended = stream;
         if (ended != null) {
             ended.close();
         }
         boolean wasLive = standing.live();
-        line = null;
+        stream = null;
         talk = null;
         connection++;
         standing = new Standing(false, standing.master(), why);

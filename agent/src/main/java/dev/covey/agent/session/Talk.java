@@ -14,7 +14,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.RefusalCodes;
-import dev.covey.wire.client.Line;
+import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.v1.AskFull;
 import dev.covey.wire.v1.Assignments;
 import dev.covey.wire.v1.EpochMark;
@@ -99,7 +99,7 @@ public final class Talk {
 
     private final Parts parts;
     private final MasterBook book;
-    private final Line line;
+    private final MasterStream stream;
     private final Intake intake;
     private final long begunAt;
 
@@ -121,13 +121,13 @@ public final class Talk {
     private String usageCore = "";
     private long usageSent;
 
-    Talk(Parts parts, MasterBook book, Line line, long now) {
+    Talk(Parts parts, MasterBook book, MasterStream stream, long now) {
         this.parts = parts;
         this.book = book;
-        this.line = line;
+        this.stream = stream;
         this.intake = new Intake(parts.desired());
         this.begunAt = now;
-        line.send(FromAgent.newBuilder().setRegister(register()).build());
+        stream.send(FromAgent.newBuilder().setRegister(register()).build());
     }
 
     /** Returns whether the master has accepted the registration. */
@@ -200,7 +200,7 @@ public final class Talk {
                     parts.office()
                             .told(message.getOffice().getMaster(), message.getOffice().getMember());
             case TRUST -> trust(message.getTrust());
-            case ERRAND -> parts.errands().asked(message.getErrand(), line::answer);
+            case ERRAND -> parts.errands().asked(message.getErrand(), stream::openReply);
             case PROBES ->
                     parts.probes()
                             .ifPresent(
@@ -262,7 +262,7 @@ public final class Talk {
         }
         askAt = now;
         AskFull ask = AskFull.newBuilder().setAppliedHash(parts.desired().hash().bytes()).build();
-        line.send(FromAgent.newBuilder().setAskFull(ask).build());
+        stream.send(FromAgent.newBuilder().setAskFull(ask).build());
     }
 
     private void beat(long now) {
@@ -278,7 +278,7 @@ public final class Talk {
                         .setClockMillis(wallMillis())
                         .addAllSingletons(parts.permits().asked())
                         .build();
-        line.send(FromAgent.newBuilder().setHeartbeat(beat).build());
+        stream.send(FromAgent.newBuilder().setHeartbeat(beat).build());
     }
 
     private void seen(HeartbeatSeen answer) {
@@ -299,14 +299,14 @@ public final class Talk {
         if (changed || now - reportAt >= REPEAT_REPORT.toNanos()) {
             reportSent = unseen.get().getSeq();
             reportAt = now;
-            line.send(FromAgent.newBuilder().setReport(unseen.get()).build());
+            stream.send(FromAgent.newBuilder().setReport(unseen.get()).build());
         }
     }
 
     private void sendProbeReport() {
         ProbeReport report = probeReport.getAndSet(null);
         if (report != null) {
-            line.send(FromAgent.newBuilder().setProbes(report).build());
+            stream.send(FromAgent.newBuilder().setProbes(report).build());
         }
     }
 
@@ -317,7 +317,7 @@ public final class Talk {
             if (!sent) {
                 usageCore = batch.getCoreEpoch();
                 usageSent = batch.getSeq();
-                line.send(FromAgent.newBuilder().setUsage(batch).build());
+                stream.send(FromAgent.newBuilder().setUsage(batch).build());
             }
         }
     }
@@ -339,7 +339,7 @@ public final class Talk {
         }
         renewalAt = now;
         ByteString request = ByteString.copyFrom(certificates.signingRequest());
-        line.send(
+        stream.send(
                 FromAgent.newBuilder()
                         .setRenewal(
                                 Renewal.newBuilder().setSigningRequest(request).setMasterKeys(keys))
@@ -365,7 +365,7 @@ public final class Talk {
         Held now = parts.certificates().held();
         if (!now.equals(held)) {
             held = now;
-            line.send(FromAgent.newBuilder().setHeld(now).build());
+            stream.send(FromAgent.newBuilder().setHeld(now).build());
         }
     }
 

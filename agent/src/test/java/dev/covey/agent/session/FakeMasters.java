@@ -5,10 +5,10 @@ import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.client.Dialer;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
-import dev.covey.wire.errand.Exchange;
+import dev.covey.wire.client.MasterDialer;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
+import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Master;
@@ -25,23 +25,23 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Masters in memory: each answers as a test says, at once. */
-final class FakeMasters implements Dialer {
+final class FakeMasters implements MasterDialer {
 
     static final byte[] SIGNATURE = {1, 2, 3};
 
     /** One connection as a master sees it. */
     static final class Caller {
         final List<FromAgent> heard = new ArrayList<>();
-        final Listener listener;
+        final MasterStreamListener listener;
         boolean closed;
 
-        Caller(Listener listener) {
+        Caller(MasterStreamListener listener) {
             this.listener = listener;
         }
 
         void say(FromMaster.Builder message) {
             if (!closed) {
-                listener.heard(message.build());
+                listener.onMessage(message.build());
             }
         }
 
@@ -87,11 +87,11 @@ final class FakeMasters implements Dialer {
     }
 
     @Override
-    public Line dial(String master, HostPort address, Listener listener) {
+    public MasterStream dial(String master, HostPort address, MasterStreamListener listener) {
         dialled.add(master);
         Caller caller = new Caller(listener);
         callers.put(master, caller);
-        return new Line() {
+        return new MasterStream() {
             @Override
             public void send(FromAgent message) {
                 if (!caller.closed) {
@@ -101,7 +101,7 @@ final class FakeMasters implements Dialer {
             }
 
             @Override
-            public Exchange<Told, Said> answer() {
+            public BlockingBidiStream<Told, Said> openReply() {
                 throw new AssertionError("nobody here has errands");
             }
 

@@ -1,5 +1,6 @@
 package dev.covey.dist.node;
 
+import dev.covey.wire.CertificateMessages;
 import dev.covey.agent.session.Certificates;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
@@ -104,7 +105,7 @@ final class Certified implements Certificates {
                         .flatMap(List::stream)
                         .map(X509Fingerprint::der)
                         .toList();
-        return dev.covey.wire.Certificates.held(
+        return CertificateMessages.held(
                 certificates, believed.stream().map(X509Fingerprint::of).toList());
     }
 

@@ -5,7 +5,7 @@ import dev.covey.master.subscription.relay.MasterChannel;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.wire.link.Door;
+import dev.covey.wire.link.ForwardedService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -92,7 +92,7 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private Optional<byte[]> attempt(KnownMasters.Known master, String path, byte[] json) {
         HttpClient client = clients.computeIfAbsent(master.id(), this::newClient);
         try {
-            URI uri = KnownMasters.uri(links.to(master.id(), Door.API, master.https()), path);
+            URI uri = KnownMasters.uri(links.to(master.id(), ForwardedService.API, master.https()), path);
             HttpRequest request =
                     HttpRequest.newBuilder(uri)
                             .header("Content-Type", "application/json")

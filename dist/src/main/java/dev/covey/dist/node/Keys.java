@@ -17,7 +17,7 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
-import dev.covey.wire.Certificates;
+import dev.covey.wire.CertificateMessages;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Renewed;
 import java.security.cert.X509Certificate;
@@ -108,7 +108,7 @@ final class Keys implements Seals, Issuer {
                 masterKeys && spec.master()
                         ? Optional.of(chosen.keys().wrapFor(request.key()))
                         : Optional.empty();
-        return Certificates.renewed(der(chain), der(chosen.authorities().certificates()), box);
+        return CertificateMessages.renewed(der(chain), der(chosen.authorities().certificates()), box);
     }
 
     private static List<byte[]> der(List<X509Certificate> certificates) {

@@ -10,13 +10,13 @@ import dev.covey.pki.tls.MemberTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.client.Dialer;
+import dev.covey.wire.client.MasterDialer;
 import dev.covey.wire.client.GrpcDialer;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
-import dev.covey.wire.link.Carrier;
-import dev.covey.wire.link.Door;
-import dev.covey.wire.link.Sight;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
+import dev.covey.wire.link.MultipathClient;
+import dev.covey.wire.link.ForwardedService;
+import dev.covey.wire.link.LinkHealth;
 import dev.covey.wire.v1.LinkSight;
 import dev.covey.wire.v1.Master;
 import java.io.IOException;
@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens this node's connections to masters. One that has several links is dialled through a {@link
- * Carrier}, by the agent and by the masters' group alike, so that a link that dies ends no session
+ * MultipathClient}, by the agent and by the masters' group alike, so that a link that dies ends no session
  * and costs no election; one with a single link is dialled as it is. Safe for use by many threads.
  */
-final class Links implements Dialer, AutoCloseable {
+final class Links implements MasterDialer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Links.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ final class Links implements Dialer, AutoCloseable {
     private final Surroundings around;
     private final GrpcDialer dialer;
     private final String process;
-    private final Map<String, Carrier> carriers = new ConcurrentHashMap<>();
+    private final Map<String, MultipathClient> carriers = new ConcurrentHashMap<>();
     private volatile Pace pace = Pace.WORKER;
 
     /** Watches the list of masters on disk until the node stops. */
@@ -68,7 +68,7 @@ final class Links implements Dialer, AutoCloseable {
     }
 
     private void beat() {
-        carriers.values().forEach(Carrier::beat);
+        carriers.values().forEach(MultipathClient::sendHeartbeats);
         around.tasks().after(pace.beat(), this::beat);
     }
 
@@ -89,14 +89,14 @@ final class Links implements Dialer, AutoCloseable {
 
     private void follow(Master master) {
         String id = master.getId();
-        Carrier carrier = carriers.computeIfAbsent(id, this::carrier);
-        carrier.follow(MastersList.addresses(master));
+        MultipathClient client = carriers.computeIfAbsent(id, this::carrier);
+        client.setAddresses(MastersList.addresses(master));
     }
 
-    private Carrier carrier(String master) {
-        return new Carrier(
+    private MultipathClient carrier(String master) {
+        return new MultipathClient(
                 master,
-                new Carrier.Means(
+                new MultipathClient.Dependencies(
                         dialer,
                         around.tasks(),
                         around.clock()::nanos,
@@ -106,12 +106,12 @@ final class Links implements Dialer, AutoCloseable {
 
     private void drop(String master) {
 
-        Optional.ofNullable(carriers.remove(master)).ifPresent(Carrier::close);
+        Optional.ofNullable(carriers.remove(master)).ifPresent(MultipathClient::close);
     }
 
-    private static Optional<HostPort> at(Carrier carrier, Door door) {
+    private static Optional<HostPort> at(MultipathClient client, ForwardedService service) {
         try {
-            return Optional.of(carrier.at(door));
+            return Optional.of(client.localAddress(service));
         } catch (IOException e) {
             LOG.error("link failover is disabled: no loopback port is free", e);
             return Optional.empty();
@@ -119,18 +119,18 @@ final class Links implements Dialer, AutoCloseable {
     }
 
     /** Returns the local proxy for a master's service, or else its direct address. */
-    HostPort to(String master, Door door, HostPort own) {
-        return proxy(master, door).orElse(own);
+    HostPort to(String master, ForwardedService service, HostPort own) {
+        return proxy(master, service).orElse(own);
     }
 
     /** Returns the local port that forwards to a service of a master with several links. */
-    Optional<HostPort> proxy(String master, Door door) {
-        return Optional.ofNullable(carriers.get(master)).flatMap(carrier -> at(carrier, door));
+    Optional<HostPort> proxy(String master, ForwardedService service) {
+        return Optional.ofNullable(carriers.get(master)).flatMap(client -> at(client, service));
     }
 
     @Override
-    public Line dial(String master, HostPort address, Listener listener) {
-        return dialer.dial(master, to(master, Door.AGENTS, address), listener);
+    public MasterStream dial(String master, HostPort address, MasterStreamListener listener) {
+        return dialer.dial(master, to(master, ForwardedService.AGENTS, address), listener);
     }
 
     /** Creates a context for one connection; the peer must be the node that was dialled. */
@@ -150,19 +150,19 @@ final class Links implements Dialer, AutoCloseable {
         return carriers.entrySet().stream()
                 .flatMap(
                         each ->
-                                each.getValue().sights().stream()
-                                        .map(sight -> sight(each.getKey(), sight)))
+                                each.getValue().linkHealth().stream()
+                                        .map(health -> sight(each.getKey(), health)))
                 .toList();
     }
 
-    private static LinkSight sight(String master, Sight sight) {
+    private static LinkSight sight(String master, LinkHealth health) {
         return LinkSight.newBuilder()
                 .setMaster(master)
-                .setAddress(sight.address().host())
-                .setAnswers(sight.well())
-                .setCarries(sight.carries())
-                .setRoundTripMicros(sight.roundTrip().toNanos() / 1_000)
-                .setLate(sight.late())
+                .setAddress(health.address().host())
+                .setAnswers(health.healthy())
+                .setCarries(health.active())
+                .setRoundTripMicros(health.roundTrip().toNanos() / 1_000)
+                .setLate(health.late())
                 .build();
     }
 

@@ -60,9 +60,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.link.Door;
-import dev.covey.wire.link.LinkHost;
-import dev.covey.wire.server.GrpcReception;
+import dev.covey.wire.link.ForwardedService;
+import dev.covey.wire.link.MultipathServer;
+import dev.covey.wire.server.GrpcAgentServer;
 import dev.covey.wire.v1.Errand;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -103,7 +103,7 @@ final class MasterPart implements MemberPart {
     private final AnswerPort answers;
     private final ControlPlane control;
     private final Errands errands;
-    private final GrpcReception agents;
+    private final GrpcAgentServer agents;
     private final MasterApi api;
     private final Provisioning provisioning;
     private final OwnAddresses addresses;
@@ -160,7 +160,7 @@ final class MasterPart implements MemberPart {
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
         agents =
                 closing.add(
-                        new GrpcReception(
+                        new GrpcAgentServer(
                                 at, agentsTls(), control, errands, taken(), around.clock()));
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(around).write(token);
@@ -245,13 +245,13 @@ final class MasterPart implements MemberPart {
     }
 
     /** Creates the server that forwards multi-link connections to this node's ports. */
-    private LinkHost taken() {
+    private MultipathServer taken() {
         NodeFile node = around.node();
-        return new LinkHost(
+        return new MultipathServer(
                 Map.of(
-                        Door.AGENTS, node.within(node.ports().agents()),
-                        Door.GROUP, node.within(node.ports().raft()),
-                        Door.API, node.within(node.ports().https())),
+                        ForwardedService.AGENTS, node.within(node.ports().agents()),
+                        ForwardedService.GROUP, node.within(node.ports().raft()),
+                        ForwardedService.API, node.within(node.ports().https())),
                 around.tasks(),
                 around.ids().id());
     }
@@ -323,7 +323,7 @@ final class MasterPart implements MemberPart {
                                         reader,
                                         store.leadership(),
                                         node.nodeId(),
-                                        (master, own) -> links.to(master, Door.API, own),
+                                        (master, own) -> links.to(master, ForwardedService.API, own),
                                         forwardTls(),
                                         around.tasks()),
                         _ -> SecretFile.delete(around.directory().adminPassword()),
@@ -370,7 +370,7 @@ final class MasterPart implements MemberPart {
     }
 
     private void sendAway() {
-        agents.sendAway(storePart.members()::isGone);
+        agents.disconnectRemoved(storePart.members()::isGone);
         api.sendAway(storePart.members()::isGone);
     }
 

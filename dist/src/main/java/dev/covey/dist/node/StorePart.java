@@ -19,7 +19,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
 import dev.covey.store.StoreConfig;
 import dev.covey.store.peer.PeerDirectory;
-import dev.covey.wire.link.Door;
+import dev.covey.wire.link.ForwardedService;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -113,7 +113,7 @@ final class StorePart implements MemberPart {
 
         @Override
         public Optional<HostPort> proxy(String node) {
-            return links.proxy(node, Door.GROUP);
+            return links.proxy(node, ForwardedService.GROUP);
         }
 
         @Override

@@ -15,8 +15,8 @@ import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.client.GrpcDialer;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Heartbeat;
@@ -149,18 +149,18 @@ final class Joiners {
         try (TaskRunner tasks = new TaskRunner("mallory");
                 GrpcDialer dialer = new GrpcDialer(member::tls, tasks)) {
             HostPort port = new HostPort("127.0.0.1", node.port(4));
-            Line line = dialer.dial(self(), port, new Listening(closed));
+            MasterStream stream = dialer.dial(self(), port, new Listening(closed));
             for (int i = 0; i < times; i++) {
-                line.send(message);
+                stream.send(message);
             }
             assertThat(closed.await(30, TimeUnit.SECONDS)).as("sent away").isTrue();
-            line.close();
+            stream.close();
         }
     }
 
-    private record Listening(CountDownLatch end) implements Listener {
+    private record Listening(CountDownLatch end) implements MasterStreamListener {
         @Override
-        public void heard(FromMaster message) {}
+        public void onMessage(FromMaster message) {}
 
         @Override
         public void closed(String why) {

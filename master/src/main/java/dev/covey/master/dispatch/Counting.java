@@ -96,7 +96,7 @@ final class Counting {
         }
         session.paused = isEnough(session);
         if (!session.paused) {
-            session.line.more();
+            session.line.requestNext();
         }
     }
 

@@ -12,8 +12,8 @@ import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreWatch;
 import dev.covey.runtime.task.StepLoop;
-import dev.covey.wire.server.Line;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one
  * thread at a time; all else may be called from any thread.
  */
-public final class Dispatch implements StepLoop.Step, Reception {
+public final class Dispatch implements StepLoop.Step, AgentStreamAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -146,13 +146,13 @@ public final class Dispatch implements StepLoop.Step, Reception {
     }
 
     @Override
-    public Listener opened(Line line) {
+    public Listener opened(AgentStream stream) {
         String id = room.ids().id();
-        Session session = new Session(id, line, room.reign().epoch(), room.catalog());
+        Session session = new Session(id, stream, room.reign().epoch(), room.catalog());
         mailbox.post(() -> begin(session));
         return new Listener() {
             @Override
-            public void heard(FromAgent message) {
+            public void onMessage(FromAgent message) {
                 mailbox.post(() -> heardOf(session, message));
             }
 
@@ -175,7 +175,7 @@ public final class Dispatch implements StepLoop.Step, Reception {
         if (over) {
             refuse(session);
         } else {
-            session.line.more();
+            session.line.requestNext();
         }
     }
 

@@ -3,7 +3,7 @@ package dev.covey.master.dispatch;
 import com.google.protobuf.ByteString;
 import dev.covey.model.Epoch;
 import dev.covey.wire.SetHash;
-import dev.covey.wire.server.Line;
+import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.v1.Assignments;
 import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromMaster;
@@ -30,7 +30,7 @@ final class Feed {
 
     private final String node;
     private final Catalog catalog;
-    private final Line line;
+    private final AgentStream stream;
     private final EpochMark epoch;
     private Phase phase = Phase.SILENT;
     private long cursor;
@@ -41,10 +41,10 @@ final class Feed {
 
     private final Map<String, SetHash> things = new LinkedHashMap<>();
 
-    Feed(String node, Catalog catalog, Line line, Epoch epoch) {
+    Feed(String node, Catalog catalog, AgentStream stream, Epoch epoch) {
         this.node = node;
         this.catalog = catalog;
-        this.line = line;
+        this.stream = stream;
         this.epoch =
                 EpochMark.newBuilder()
                         .setIncarnation(epoch.incarnation())
@@ -92,10 +92,10 @@ final class Feed {
 
     /** Sends until the stream applies back-pressure. */
     void pump() {
-        while (phase != Phase.SILENT && hasMore() && line.ready()) {
+        while (phase != Phase.SILENT && hasMore() && stream.ready()) {
             Assignments next = phase == Phase.WALKING ? walk() : delta();
             if (next.getFull() || next.getSetCount() + next.getRemoveCount() > 0) {
-                line.send(FromMaster.newBuilder().setAssignments(next).build());
+                stream.send(FromMaster.newBuilder().setAssignments(next).build());
             }
         }
     }

@@ -2,8 +2,8 @@ package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
 import dev.covey.model.HostAlert;
-import dev.covey.wire.server.Caller;
-import dev.covey.wire.server.Line;
+import dev.covey.wire.server.AuthenticatedNode;
+import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
 import dev.covey.wire.v1.Office;
@@ -31,7 +31,7 @@ final class Session {
     }
 
     final String id;
-    final Line line;
+    final AgentStream line;
     private final Feed feed;
     long opened;
     State state = State.GREETING;
@@ -63,10 +63,10 @@ final class Session {
     /** Whether reading is paused for back-pressure. */
     boolean paused;
 
-    Session(String id, Line line, Epoch epoch, Catalog catalog) {
+    Session(String id, AgentStream stream, Epoch epoch, Catalog catalog) {
         this.id = id;
-        this.line = line;
-        this.feed = new Feed(line.caller().node(), catalog, line, epoch);
+        this.line = stream;
+        this.feed = new Feed(stream.caller().node(), catalog, stream, epoch);
     }
 
     /** Notes that another process registers as this node; returns when it first did. */
@@ -81,7 +81,7 @@ final class Session {
         return feed;
     }
 
-    Caller caller() {
+    AuthenticatedNode caller() {
         return line.caller();
     }
 

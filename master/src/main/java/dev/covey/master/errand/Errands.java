@@ -4,8 +4,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
-import dev.covey.wire.errand.Exchange;
-import dev.covey.wire.server.Answers;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.server.NodeReplyListener;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
  * Sends requests such as logs and exec from the active master to nodes. Safe from any thread;
  * blocks.
  */
-public final class Errands implements Answers {
+public final class Errands implements NodeReplyListener {
 
     /** Longer than an instance may take to stop during a restart. */
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
@@ -48,10 +48,10 @@ public final class Errands implements Answers {
      *
      * @param first the node's first reply
      */
-    public record Begun(Said first, Exchange<Said, Told> exchange) implements AutoCloseable {
+    public record Begun(Said first, BlockingBidiStream<Said, Told> stream) implements AutoCloseable {
         @Override
         public void close() {
-            exchange.close();
+            stream.close();
         }
     }
 
@@ -104,25 +104,25 @@ public final class Errands implements Answers {
     }
 
     @Override
-    public void begun(String node, Exchange<Said, Told> exchange) {
-        tasks.execute(() -> match(node, exchange));
+    public void onReply(String node, BlockingBidiStream<Said, Told> stream) {
+        tasks.execute(() -> match(node, stream));
     }
 
     /** Matches a reply stream to its request, accepting it only from the node that was asked. */
-    private void match(String node, Exchange<Said, Told> exchange) {
+    private void match(String node, BlockingBidiStream<Said, Told> stream) {
         try {
-            Optional<Said> first = exchange.next(NAMED_WITHIN);
+            Optional<Said> first = stream.next(NAMED_WITHIN);
             boolean taken =
                     first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
                             .filter(one -> one.node().equals(node))
-                            .filter(one -> one.begun().complete(new Begun(first.get(), exchange)))
+                            .filter(one -> one.begun().complete(new Begun(first.get(), stream)))
                             .isPresent();
             if (!taken) {
-                exchange.close();
+                stream.close();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            exchange.close();
+            stream.close();
         }
     }
 }

@@ -11,7 +11,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.blob.BlobStore;
-import dev.covey.wire.errand.Bytes;
+import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.Said;
@@ -53,7 +53,7 @@ public record Parcels(Errands errands, Steps steps, BlobStore images) {
         try {
             long arrived = 0;
             for (int pieces = 1; arrived < image.bytes(); pieces++) {
-                ByteBuffer piece = Bytes.of(heard(context, worker).getOutput());
+                ByteBuffer piece = MessageBytes.of(heard(context, worker).getOutput());
                 int length = piece.remaining();
                 long _ = images.append(image.digest(), image.bytes(), arrived, piece);
                 arrived += length;
@@ -78,10 +78,10 @@ public record Parcels(Errands errands, Steps steps, BlobStore images) {
     /** Waits for the worker's next message, checking periodically for cancellation. */
     private static Said heard(JobContext context, Errands.Begun worker)
             throws InterruptedException {
-        Optional<Said> said = worker.exchange().next(LOOK);
-        while (said.isEmpty() && !worker.exchange().isOver()) {
+        Optional<Said> said = worker.stream().next(LOOK);
+        while (said.isEmpty() && !worker.stream().isExhausted()) {
             context.step();
-            said = worker.exchange().next(LOOK);
+            said = worker.stream().next(LOOK);
         }
         String why =
                 said.map(Said::getFailure)

@@ -9,8 +9,8 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
-import dev.covey.wire.server.Line;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * otherwise. Follows the store's leadership by itself between {@link #start} and {@link #close}.
  * Safe for use by many threads.
  */
-public final class ControlPlane implements Reception, AutoCloseable {
+public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
 
     private final Seat seat;
@@ -113,15 +113,15 @@ public final class ControlPlane implements Reception, AutoCloseable {
     }
 
     @Override
-    public Listener opened(Line line) {
+    public Listener opened(AgentStream stream) {
         Reign now;
         synchronized (this) {
             now = reign;
         }
-        return now == null ? sendAway(line) : now.dispatch().opened(line);
+        return now == null ? sendAway(stream) : now.dispatch().opened(stream);
     }
 
-    private Listener sendAway(Line line) {
+    private Listener sendAway(AgentStream stream) {
         Optional<String> active = store().leadership().leadershipState().leader();
         Refused.Builder refused =
                 Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
@@ -131,11 +131,11 @@ public final class ControlPlane implements Reception, AutoCloseable {
             Masters list = MasterList.of(new Resources(store().view()), active);
             refused.setMasters(MasterList.signed(list, seat.secrets().signer()));
         }
-        line.send(FromMaster.newBuilder().setRefused(refused).build());
-        line.close();
+        stream.send(FromMaster.newBuilder().setRefused(refused).build());
+        stream.close();
         return new Listener() {
             @Override
-            public void heard(FromAgent message) {}
+            public void onMessage(FromAgent message) {}
 
             @Override
             public void ready() {}

@@ -1,7 +1,7 @@
 package dev.covey.master.api;
 
-import dev.covey.wire.errand.Exchange;
-import dev.covey.wire.server.Answers;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.server.NodeReplyListener;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.Said;
 import dev.covey.wire.v1.Told;
@@ -23,10 +23,10 @@ final class PlayedWorker implements BiConsumer<String, Errand> {
 
     final List<Errand> asked = new CopyOnWriteArrayList<>();
     final List<Told> told = new CopyOnWriteArrayList<>();
-    private volatile Answers answers = (_, _) -> {};
+    private volatile NodeReplyListener listener = (_, _) -> {};
 
-    void answersTo(Answers master) {
-        answers = master;
+    void answersTo(NodeReplyListener master) {
+        listener = master;
     }
 
     @Override
@@ -36,12 +36,12 @@ final class PlayedWorker implements BiConsumer<String, Errand> {
         if (all.isEmpty()) {
             return;
         }
-        Exchange<Said, Told> exchange = new Exchange<>(new Hearing());
-        StreamObserver<Said> speaking = exchange.hearing();
+        BlockingBidiStream<Said, Told> stream = new BlockingBidiStream<>(new Hearing());
+        StreamObserver<Said> speaking = stream.observer();
         all.getFirst().setErrand(errand.getId());
         all.forEach(said -> speaking.onNext(said.build()));
         speaking.onCompleted();
-        answers.begun(impostor.isEmpty() ? node : impostor, exchange);
+        listener.onReply(impostor.isEmpty() ? node : impostor, stream);
     }
 
     private final class Hearing extends CallStreamObserver<Told> {

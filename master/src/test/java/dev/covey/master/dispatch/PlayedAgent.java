@@ -3,9 +3,9 @@ package dev.covey.master.dispatch;
 import com.google.protobuf.ByteString;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.wire.SetHash;
-import dev.covey.wire.server.Caller;
-import dev.covey.wire.server.Line;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.server.AuthenticatedNode;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.Assignments;
 import dev.covey.wire.v1.EpochMark;
 import dev.covey.wire.v1.FromAgent;
@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One agent's session as a test plays it: applies assignments and remembers what it was told. */
-final class PlayedAgent implements Line {
+final class PlayedAgent implements AgentStream {
     private final String node;
-    private final Reception.Listener listener;
+    private final AgentStreamAcceptor.Listener listener;
     private final Map<String, Item> arriving = new HashMap<>();
 
     final List<FromMaster> told = new ArrayList<>();
@@ -39,15 +39,15 @@ final class PlayedAgent implements Line {
     int mayHear;
     int gaps;
 
-    PlayedAgent(String node, Reception reception) {
+    PlayedAgent(String node, AgentStreamAcceptor acceptor) {
         this.node = node;
         this.pin = ResourceSeeder.pin(node);
-        this.listener = reception.opened(this);
+        this.listener = acceptor.opened(this);
     }
 
     @Override
-    public Caller caller() {
-        return new Caller(node, pin, "192.0.2.1");
+    public AuthenticatedNode caller() {
+        return new AuthenticatedNode(node, pin, "192.0.2.1");
     }
 
     @Override
@@ -97,7 +97,7 @@ final class PlayedAgent implements Line {
     }
 
     @Override
-    public void more() {
+    public void requestNext() {
         mayHear++;
     }
 
@@ -110,7 +110,7 @@ final class PlayedAgent implements Line {
     }
 
     PlayedAgent say(FromAgent.Builder message) {
-        listener.heard(message.build());
+        listener.onMessage(message.build());
         return this;
     }
 

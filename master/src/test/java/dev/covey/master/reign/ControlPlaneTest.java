@@ -20,9 +20,9 @@ import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
-import dev.covey.wire.server.Caller;
-import dev.covey.wire.server.Line;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.server.AuthenticatedNode;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Register;
@@ -98,23 +98,23 @@ class ControlPlaneTest {
     }
 
     /** An agent that registers and listens. */
-    private static final class Agent implements Line {
+    private static final class Agent implements AgentStream {
         final List<FromMaster> told = new CopyOnWriteArrayList<>();
         volatile boolean closed;
 
-        static Agent of(Reception reception) {
+        static Agent of(AgentStreamAcceptor acceptor) {
             Agent agent = new Agent();
-            Reception.Listener listener = reception.opened(agent);
+            AgentStreamAcceptor.Listener listener = acceptor.opened(agent);
             if (!agent.closed) {
-                listener.heard(
+                listener.onMessage(
                         FromAgent.newBuilder().setRegister(Register.getDefaultInstance()).build());
             }
             return agent;
         }
 
         @Override
-        public Caller caller() {
-            return new Caller("w1", ResourceSeeder.pin("w1"), "192.0.2.1");
+        public AuthenticatedNode caller() {
+            return new AuthenticatedNode("w1", ResourceSeeder.pin("w1"), "192.0.2.1");
         }
 
         @Override
@@ -128,7 +128,7 @@ class ControlPlaneTest {
         }
 
         @Override
-        public void more() {}
+        public void requestNext() {}
 
         @Override
         public void close() {

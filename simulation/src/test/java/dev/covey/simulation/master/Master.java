@@ -20,7 +20,7 @@ import dev.covey.simulation.store.MasterStore;
 import dev.covey.simulation.time.NodeProcess;
 import dev.covey.simulation.worker.Hardware;
 import dev.covey.simulation.worker.Papers;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class Master {
     }
 
     /** Where agents come in. */
-    public Reception reception() {
+    public AgentStreamAcceptor reception() {
         return plane;
     }
 

@@ -1,11 +1,12 @@
 package dev.covey.simulation.network;
 
+import dev.covey.wire.server.AgentStream;
 import dev.covey.simulation.time.NodeProcess;
-import dev.covey.wire.client.Line;
-import dev.covey.wire.client.Listener;
-import dev.covey.wire.errand.Exchange;
-import dev.covey.wire.server.Caller;
-import dev.covey.wire.server.Reception;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.server.AuthenticatedNode;
+import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Said;
@@ -32,26 +33,26 @@ public final class Connection {
         Optional<Open> now();
 
         /** A port that is listened on. */
-        record Open(NodeProcess process, Reception reception) {}
+        record Open(NodeProcess process, AgentStreamAcceptor acceptor) {}
     }
 
-    private final Caller caller;
+    private final AuthenticatedNode node;
     private final String machine;
     private final End agent;
-    private final Listener toAgent;
+    private final MasterStreamListener toAgent;
     private final Pipe up;
     private final Pipe down;
     private final Deque<FromAgent> inbox = new ArrayDeque<>();
     private @Nullable NodeProcess master;
-    private Reception.@Nullable Listener toMaster;
+    private AgentStreamAcceptor.@Nullable Listener toMaster;
     private boolean agentOpen = true;
     private boolean masterOpen = true;
     private int mayHear;
     private int onTheWay;
 
     /** Dials from an agent to a machine's port. */
-    public Connection(Network network, Caller caller, End agent, String machine, Listener toAgent) {
-        this.caller = caller;
+    public Connection(Network network, AuthenticatedNode node, End agent, String machine, MasterStreamListener toAgent) {
+        this.node = node;
         this.machine = machine;
         this.agent = agent;
         this.toAgent = toAgent;
@@ -60,7 +61,7 @@ public final class Connection {
     }
 
     /** Begins; returns the agent's end. */
-    public Line dial(Port port) {
+    public MasterStream dial(Port port) {
         up.send(() -> port.now().ifPresentOrElse(this::accept, () -> reset("nobody listens")));
         return new AgentLine();
     }
@@ -68,7 +69,7 @@ public final class Connection {
     private void accept(Port.Open open) {
         if (agentOpen) {
             master = open.process();
-            open.process().enter(() -> toMaster = open.reception().opened(new MasterLine()));
+            open.process().enter(() -> toMaster = open.acceptor().opened(new MasterLine()));
         }
     }
 
@@ -94,7 +95,7 @@ public final class Connection {
     private void pump() {
         while (mayHear > 0 && !inbox.isEmpty() && masterOpen && toMaster != null) {
             mayHear--;
-            toMaster.heard(inbox.removeFirst());
+            toMaster.onMessage(inbox.removeFirst());
         }
     }
 
@@ -158,7 +159,7 @@ public final class Connection {
         }
     }
 
-    private final class AgentLine implements Line {
+    private final class AgentLine implements MasterStream {
         @Override
         public void send(FromAgent message) {
             if (agentOpen) {
@@ -167,7 +168,7 @@ public final class Connection {
         }
 
         @Override
-        public Exchange<Told, Said> answer() {
+        public BlockingBidiStream<Told, Said> openReply() {
             throw new AssertionError("nobody here has errands");
         }
 
@@ -177,10 +178,10 @@ public final class Connection {
         }
     }
 
-    private final class MasterLine implements dev.covey.wire.server.Line {
+    private final class MasterLine implements AgentStream {
         @Override
-        public Caller caller() {
-            return caller;
+        public AuthenticatedNode caller() {
+            return node;
         }
 
         @Override
@@ -194,7 +195,7 @@ public final class Connection {
         private void taken(FromMaster message) {
             onTheWay--;
             if (agentOpen) {
-                toAgent.heard(message);
+                toAgent.onMessage(message);
             }
             NodeProcess there = master;
             if (onTheWay == WINDOW - 1 && there != null) {
@@ -214,7 +215,7 @@ public final class Connection {
         }
 
         @Override
-        public void more() {
+        public void requestNext() {
             mayHear++;
             NodeProcess there = master;
             if (there != null && !inbox.isEmpty()) {

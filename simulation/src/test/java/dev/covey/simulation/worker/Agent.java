@@ -29,7 +29,7 @@ import dev.covey.model.NodeRole;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.time.NodeProcess;
-import dev.covey.wire.client.Dialer;
+import dev.covey.wire.client.MasterDialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ public final class Agent {
     public Agent(
             Hardware body,
             NodeProcess process,
-            Dialer dialer,
+            MasterDialer dialer,
             Chronicle chronicle,
             Set<NodeRole> roles,
             Office office,

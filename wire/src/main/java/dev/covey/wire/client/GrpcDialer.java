@@ -1,10 +1,10 @@
 package dev.covey.wire.client;
 
 import dev.covey.model.HostPort;
-import dev.covey.wire.frames.Frames;
-import dev.covey.wire.frames.GrpcPath;
-import dev.covey.wire.link.Carrier;
-import dev.covey.wire.link.Path;
+import dev.covey.wire.frames.FrameObserver;
+import dev.covey.wire.frames.GrpcLinkStream;
+import dev.covey.wire.link.MultipathClient;
+import dev.covey.wire.link.LinkStream;
 import dev.covey.wire.v1.AgentsGrpc;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.LinksGrpc;
@@ -32,10 +32,10 @@ import javax.net.ssl.SSLContext;
  * Opens agent sessions and link streams to other nodes over gRPC with mutual TLS. One thread serves
  * all connections.
  */
-public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
+public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, AutoCloseable {
 
     /** The maximum size of a message from a master, in bytes. */
-    public static final int MOST_BYTES = 4 << 20;
+    public static final int MAX_BYTES = 4 << 20;
 
     private static final int CONNECT_MILLIS = 2_000;
 
@@ -59,17 +59,17 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
     }
 
     @Override
-    public Line dial(String master, HostPort address, Listener listener) {
+    public MasterStream dial(String master, HostPort address, MasterStreamListener listener) {
         ManagedChannel channel = channel(master, address);
         Incoming incoming = new Incoming(channel, listener);
-        return new GrpcLine(channel, AgentsGrpc.newStub(channel).session(incoming));
+        return new GrpcMasterStream(channel, AgentsGrpc.newStub(channel).session(incoming));
     }
 
     @Override
-    public Path dial(String node, HostPort address, Path.Hearer hearer) {
+    public LinkStream dial(String node, HostPort address, LinkStream.FrameListener frameListener) {
         ManagedChannel channel = channel(node, address);
-        Frames frames = new Frames(hearer, channel::shutdownNow);
-        return new GrpcPath(LinksGrpc.newStub(channel).path(frames), channel::shutdownNow);
+        FrameObserver frames = new FrameObserver(frameListener, channel::shutdownNow);
+        return new GrpcLinkStream(LinksGrpc.newStub(channel).path(frames), channel::shutdownNow);
     }
 
     private ManagedChannel channel(String master, HostPort address) {
@@ -79,7 +79,7 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
                 .eventLoopGroup(group)
                 .channelType(NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .maxInboundMessageSize(MOST_BYTES)
+                .maxInboundMessageSize(MAX_BYTES)
                 .executor(executor)
                 // Dial masters directly, ignoring any configured proxy.
                 .proxyDetector(target -> null)
@@ -111,12 +111,12 @@ public final class GrpcDialer implements Dialer, Carrier.Dialer, AutoCloseable {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    private record Incoming(ManagedChannel channel, Listener listener)
+    private record Incoming(ManagedChannel channel, MasterStreamListener listener)
             implements StreamObserver<FromMaster> {
 
         @Override
         public void onNext(FromMaster message) {
-            listener.heard(message);
+            listener.onMessage(message);
         }
 
         @Override

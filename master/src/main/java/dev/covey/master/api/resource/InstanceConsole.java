@@ -28,7 +28,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.wire.errand.Bytes;
+import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.Restart;
@@ -255,7 +255,7 @@ public final class InstanceConsole {
         if (columns > 0 && rows > 0) {
             tell(begun, Told.newBuilder().setSize(size(columns, rows)));
         }
-        input.ifPresent(text -> tell(begun, Bytes.typed(bytes(text))));
+        input.ifPresent(text -> tell(begun, MessageBytes.inputMessage(bytes(text))));
         if (end) {
             tell(begun, Told.newBuilder().setEndOfInput(true));
         }
@@ -273,7 +273,7 @@ public final class InstanceConsole {
     /** Sends input to a command; drops it if the command has exited. */
     private static void tell(Errands.Begun begun, Told.Builder what) {
         try {
-            var _ = begun.exchange().send(what.build());
+            var _ = begun.stream().send(what.build());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

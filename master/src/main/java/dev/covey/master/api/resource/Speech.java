@@ -3,7 +3,7 @@ package dev.covey.master.api.resource;
 import dev.covey.master.api.http.Sse;
 import dev.covey.master.errand.Errands;
 import dev.covey.model.json.Json;
-import dev.covey.wire.errand.Bytes;
+import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Said;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,8 +39,8 @@ record Speech(Errands.Begun begun, Sse sse) {
         try (begun) {
             Optional<Said> said = Optional.of(begun.first());
             while (said.isEmpty() || say(said.get())) {
-                said = begun.exchange().next(LIFE);
-                if (said.isEmpty() && begun.exchange().isOver()) {
+                said = begun.stream().next(LIFE);
+                if (said.isEmpty() && begun.stream().isExhausted()) {
                     fail("The connection to its worker was lost.");
                     return;
                 }
@@ -56,8 +56,8 @@ record Speech(Errands.Begun begun, Sse sse) {
     /** Relays one message; returns false if it was the last. */
     private boolean say(Said said) throws IOException {
         switch (said.getWhatCase()) {
-            case OUTPUT -> sse.send("output", data(Bytes.of(said.getOutput())));
-            case ERRORS -> sse.send("errors", data(Bytes.of(said.getErrors())));
+            case OUTPUT -> sse.send("output", data(MessageBytes.of(said.getOutput())));
+            case ERRORS -> sse.send("errors", data(MessageBytes.of(said.getErrors())));
             case EXIT_CODE -> sse.send("end", Json.object().put("code", said.getExitCode()));
             case FAILURE -> fail(said.getFailure());
             case CONTENT, WHAT_NOT_SET -> { // only snapshots have content

@@ -1,0 +1,21 @@
+package dev.covey.wire.client;
+
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.Told;
+
+/**
+ * The stream on which an agent sends session messages to a master. Non-blocking and thread-safe.
+ */
+public interface MasterStream {
+
+    /** Sends a message, in order. Unsent messages are lost if the connection fails. */
+    void send(FromAgent message);
+
+    /** Opens a stream for replying to a node request from this master. The caller closes it. */
+    BlockingBidiStream<Told, Said> openReply();
+
+    /** Closes the connection immediately. Idempotent. */
+    void close();
+}

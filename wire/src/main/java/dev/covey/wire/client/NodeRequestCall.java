@@ -1,0 +1,54 @@
+package dev.covey.wire.client;
+
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.v1.ErrandsGrpc;
+import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.Told;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The gRPC call in which an agent replies to a master's node request. */
+final class NodeRequestCall implements ClientResponseObserver<Said, Told> {
+
+    private @Nullable BlockingBidiStream<Told, Said> stream;
+    private @Nullable StreamObserver<Told> observer;
+
+    /** Starts a call on a session's channel. */
+    static BlockingBidiStream<Told, Said> on(ManagedChannel channel) {
+        NodeRequestCall call = new NodeRequestCall();
+        var _ = ErrandsGrpc.newStub(channel).answer(call);
+        return Objects.requireNonNull(call.stream);
+    }
+
+    @Override
+    public void beforeStart(ClientCallStreamObserver<Said> out) {
+        out.disableAutoRequestWithInitial(BlockingBidiStream.PREFETCH);
+        BlockingBidiStream<Told, Said> begun = new BlockingBidiStream<>(out);
+        stream = begun;
+        observer = begun.observer();
+    }
+
+    private StreamObserver<Told> observer() {
+        return Objects.requireNonNull(observer);
+    }
+
+    @Override
+    public void onNext(Told message) {
+        observer().onNext(message);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        observer().onError(failure);
+    }
+
+    /** The master has closed the call in both directions. */
+    @Override
+    public void onCompleted() {
+        Objects.requireNonNull(stream).lost();
+    }
+}

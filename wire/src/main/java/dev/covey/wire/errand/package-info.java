@@ -1,8 +1,0 @@
-/**
- * Provides the blocking bidirectional streams that carry node requests' input and output. Masters
- * and agents use the same class.
- */
-@NullMarked
-package dev.covey.wire.errand;
-
-import org.jspecify.annotations.NullMarked;

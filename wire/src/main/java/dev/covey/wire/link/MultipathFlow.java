@@ -1,0 +1,147 @@
+package dev.covey.wire.link;
+
+import com.google.protobuf.ByteString;
+import dev.covey.wire.v1.Parcel;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/**
+ * One end of a forwarded connection, which delivers data once and in order across link changes.
+ * Sequence numbers and acknowledgements work as in TCP (RFC 9293, 3.4). There is no retransmission
+ * timer, because an open link is reliable. Thread-safe.
+ */
+final class MultipathFlow {
+
+    /** The maximum payload of a parcel in bytes. */
+    static final int MAX_PARCEL_BYTES = 32 << 10;
+
+    /** The maximum number of parcels in flight. It applies back-pressure to the sender. */
+    static final int WINDOW = 32;
+
+    private final long id;
+    private final int service;
+    private final Deque<Parcel> inFlight = new ArrayDeque<>();
+    private final Map<Long, Parcel> early = new HashMap<>();
+    private final BlockingQueue<Parcel> arrived = new LinkedBlockingQueue<>();
+    private long given;
+    private long inOrder;
+    private long delivered;
+    private boolean gaveLast;
+    private boolean passedLast;
+    private boolean over;
+
+    /**
+     * Creates a flow.
+     *
+     * @param id identifies it at both ends
+     * @param door the number of the target service
+     */
+    MultipathFlow(long id, int door) {
+        this.id = id;
+        this.service = door;
+    }
+
+    long id() {
+        return id;
+    }
+
+    int service() {
+        return service;
+    }
+
+    /**
+     * Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed.
+     */
+    synchronized Optional<Parcel> enqueue(ByteString content, Parcel.End end)
+            throws InterruptedException {
+        while (inFlight.size() >= WINDOW && !over) {
+            wait();
+        }
+        if (over) {
+            return Optional.empty();
+        }
+        Parcel parcel =
+                Parcel.newBuilder()
+                        .setFlow(id)
+                        .setNumber(++given)
+                        .setDoor(service)
+                        .setContent(content)
+                        .setEnd(end)
+                        .build();
+        inFlight.add(parcel);
+        gaveLast |= end == Parcel.End.LAST;
+        return Optional.of(parcel);
+    }
+
+    /** Drops the parcels that the peer has acknowledged, up to this number. */
+    synchronized void acknowledged(long number) {
+        while (!inFlight.isEmpty() && inFlight.getFirst().getNumber() <= number) {
+            inFlight.removeFirst();
+        }
+        notifyAll();
+    }
+
+    /** Returns the unacknowledged parcels in order, for resending on another link. */
+    synchronized List<Parcel> inFlight() {
+        return List.copyOf(inFlight);
+    }
+
+    /** Accepts a parcel in any order. Returns false if the peer violates the protocol. */
+    synchronized boolean receive(Parcel parcel) {
+        if (parcel.getNumber() <= inOrder) {
+            return true; // duplicate
+        }
+        if (parcel.getNumber() > delivered + WINDOW || parcel.getContent().size() > MAX_PARCEL_BYTES) {
+            return false;
+        }
+        early.put(parcel.getNumber(), parcel);
+        for (Parcel next = early.remove(inOrder + 1);
+                next != null;
+                next = early.remove(inOrder + 1)) {
+            inOrder++;
+            arrived.add(next);
+        }
+        return true;
+    }
+
+    /** Waits for the next parcel and returns it. */
+    Parcel next() throws InterruptedException {
+        return arrived.take();
+    }
+
+    /** Marks a parcel from {@link #next()} as delivered. */
+    synchronized void delivered(Parcel parcel) {
+        delivered = parcel.getNumber();
+        passedLast |= parcel.getEnd() == Parcel.End.LAST;
+    }
+
+    /** Returns whether both directions are finished and fully delivered. */
+    synchronized boolean isDone() {
+        return gaveLast && passedLast && inFlight.isEmpty();
+    }
+
+    /** Returns the number of the last delivered parcel. */
+    synchronized long delivered() {
+        return delivered;
+    }
+
+    /** Returns whether no parcel awaits delivery, so that an acknowledgement is due. */
+    boolean isIdle() {
+        return arrived.isEmpty();
+    }
+
+    /** Aborts the flow locally and wakes blocked threads. */
+    synchronized void abort() {
+        over = true;
+        inFlight.clear();
+        early.clear();
+        arrived.add(Parcel.newBuilder().setEnd(Parcel.End.BROKEN).build());
+        notifyAll();
+    }
+}

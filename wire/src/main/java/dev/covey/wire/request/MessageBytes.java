@@ -1,0 +1,21 @@
+package dev.covey.wire.request;
+
+import com.google.protobuf.ByteString;
+import dev.covey.wire.v1.Told;
+import java.nio.ByteBuffer;
+
+/** Converts the byte payloads of node requests for callers that do not depend on protobuf. */
+public final class MessageBytes {
+
+    private MessageBytes() {}
+
+    /** Returns a read-only view without copying. */
+    public static ByteBuffer of(ByteString bytes) {
+        return bytes.asReadOnlyByteBuffer();
+    }
+
+    /** Wraps a command's standard input in a message. */
+    public static Told.Builder inputMessage(byte[] input) {
+        return Told.newBuilder().setInput(ByteString.copyFrom(input));
+    }
+}

@@ -1,0 +1,332 @@
+package dev.covey.wire.server;
+
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import dev.covey.model.HostPort;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.ca.SigningRequest;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.tls.ExpectedPeer;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.TrustEvents;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.client.GrpcDialer;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.link.MultipathServer;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.Renewal;
+import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.Told;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GrpcAgentServerTest {
+    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Instant NOW = Instant.parse("2031-05-06T07:08:09Z");
+    private static final RandomSource RANDOM = RandomSource.of(new SecureRandom());
+
+    private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, RANDOM);
+    private final NodeIdentity master = identity("m1");
+    private final NodeIdentity worker = identity("w1");
+    private final Hall hall = new Hall();
+    private final MultipathServer links = new MultipathServer(Map.of(), Runnable::run, "");
+    private final List<String> answers = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<BlockingBidiStream<Said, Told>> exchanges = new LinkedBlockingQueue<>();
+    private final List<String> ends = new CopyOnWriteArrayList<>();
+    private GrpcDialer dialer;
+    private GrpcAgentServer server;
+
+    /** Remembers who came and what they said. */
+    private static final class Hall implements AgentStreamAcceptor {
+        final List<AgentStream> lines = new CopyOnWriteArrayList<>();
+        final List<FromAgent> heard = new CopyOnWriteArrayList<>();
+        final AtomicInteger closed = new AtomicInteger();
+
+        @Override
+        public Listener opened(AgentStream stream) {
+            lines.add(stream);
+            stream.requestNext();
+            return new Listener() {
+                @Override
+                public void onMessage(FromAgent message) {
+                    heard.add(message);
+                }
+
+                @Override
+                public void ready() {}
+
+                @Override
+                public void closed() {
+                    closed.incrementAndGet();
+                }
+            };
+        }
+    }
+
+    private NodeIdentity identity(String node) {
+        P256Key key = P256Key.generate();
+        var request = SigningRequest.read(SigningRequest.create(key));
+        var order = CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
+        return new NodeIdentity(
+                key, authority.issue(order, NOW, RANDOM), TrustBundle.of(authority.certificate()));
+    }
+
+    private static SSLContext tls(NodeIdentity identity) {
+        return TlsContexts.context(
+                new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                new MemberTrustManager(
+                        identity::authorities,
+                        peer -> MemberPolicy.allowed(),
+                        ExpectedPeer.namedByHost(),
+                        TrustEvents.none(),
+                        () -> NOW));
+    }
+
+    @BeforeEach
+    void serve() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        server =
+                new GrpcAgentServer(
+                        new InetSocketAddress(loopback, 0),
+                        tls(master),
+                        hall,
+                        (_, bidiStream) -> exchanges.add(bidiStream),
+                        links,
+                        Clock.system());
+        dialer = new GrpcDialer(() -> tls(worker), Runnable::run);
+    }
+
+    @AfterEach
+    void stop() {
+        dialer.close();
+        server.close();
+    }
+
+    private MasterStream dial(String node) {
+        return dialer.dial(
+                node,
+                new HostPort("127.0.0.1", server.port()),
+                new MasterStreamListener() {
+                    @Override
+                    public void onMessage(FromMaster message) {
+                        answers.add(
+                                message.getMessageCase() + " " + message.getHeartbeat().getSeq());
+                    }
+
+                    @Override
+                    public void closed(String why) {
+                        ends.add(why);
+                    }
+                });
+    }
+
+    private static FromAgent beat(long seq) {
+        return FromAgent.newBuilder().setHeartbeat(Heartbeat.newBuilder().setSeq(seq)).build();
+    }
+
+    private static FromMaster seen(long seq) {
+        return FromMaster.newBuilder().setHeartbeat(HeartbeatSeen.newBuilder().setSeq(seq)).build();
+    }
+
+    @Test
+    void an_agent_is_known_by_its_certificate_and_both_sides_talk() {
+        dial("m1").send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        AgentStream stream = hall.lines.getFirst();
+        stream.send(seen(1));
+        await().atMost(LONG).until(() -> answers.size() == 1);
+
+        assertThat(stream.caller().node()).isEqualTo("w1");
+        assertThat(stream.caller().keyPin()).isEqualTo(worker.key().pin());
+        assertThat(answers).containsExactly("HEARTBEAT 1");
+    }
+
+    @Test
+    void unfinished_handshakes_displace_each_other_but_no_agent() throws IOException {
+        dial("m1").send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        List<Socket> strangers = new ArrayList<>();
+        try {
+            for (int i = 0; i <= HandshakeLimiter.MAX_PER_NETWORK; i++) {
+                strangers.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+            }
+            strangers.getFirst().setSoTimeout((int) LONG.toMillis());
+            var _ = strangers.getFirst().getInputStream().readAllBytes();
+
+            hall.lines.getFirst().send(seen(1));
+            dial("m1").send(beat(1));
+            await().atMost(LONG).until(() -> answers.size() == 1 && hall.heard.size() == 2);
+            assertThat(ends).isEmpty();
+        } finally {
+            for (Socket stranger : strangers) {
+                stranger.close();
+            }
+        }
+    }
+
+    @Test
+    void no_more_is_heard_than_was_asked_for() {
+        var agent = dial("m1");
+        agent.send(beat(1));
+        agent.send(beat(2));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        AgentStream stream = hall.lines.getFirst();
+        stream.send(seen(1));
+        await().atMost(LONG).until(() -> answers.size() == 1);
+        assertThat(hall.heard).hasSize(1);
+
+        stream.requestNext();
+
+        await().atMost(LONG).until(() -> hall.heard.size() == 2);
+    }
+
+    @Test
+    void either_side_may_end_it_and_the_other_hears_of_it_once() {
+        dial("m1").send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        hall.lines.getFirst().send(seen(7));
+        hall.lines.getFirst().close();
+        await().atMost(LONG).until(() -> ends.size() == 1 && hall.closed.get() == 1);
+        assertThat(answers).containsExactly("HEARTBEAT 7");
+
+        var second = dial("m1");
+        second.send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 2);
+        second.close();
+        await().atMost(LONG).until(() -> hall.closed.get() == 2);
+
+        hall.lines.getLast().send(seen(8));
+        hall.lines.getLast().close();
+        assertThat(answers).hasSize(1);
+    }
+
+    @Test
+    void an_errand_is_answered_beside_the_session() throws InterruptedException {
+        BlockingBidiStream<Told, Said> node = dial("m1").openReply();
+        assertThat(node.send(Said.newBuilder().setErrand("e1").build())).isTrue();
+        BlockingBidiStream<Said, Told> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        assertThat(here.next(LONG)).map(Said::getErrand).hasValue("e1");
+
+        here.send(Told.newBuilder().setEndOfInput(true).build());
+        assertThat(node.next(LONG)).map(Told::getEndOfInput).hasValue(true);
+        node.close();
+        assertThat(here.next(LONG)).isEmpty();
+        assertThat(here.isExhausted()).isTrue();
+        here.close();
+        assertThat(node.next(LONG)).isEmpty();
+        assertThat(node.isExhausted()).isTrue();
+    }
+
+    @Test
+    void who_does_not_listen_holds_the_other_up() throws InterruptedException {
+        BlockingBidiStream<Told, Said> node = dial("m1").openReply();
+        Said much = Said.newBuilder().setOutput(ByteString.copyFrom(new byte[64 << 10])).build();
+        AtomicInteger sent = new AtomicInteger();
+        Thread speaking =
+                Thread.startVirtualThread(
+                        () -> {
+                            try {
+                                while (sent.get() < 1_000 && node.send(much)) {
+                                    sent.incrementAndGet();
+                                }
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                            }
+                        });
+        BlockingBidiStream<Said, Told> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        await().atMost(LONG).until(() -> speaking.getState() == Thread.State.TIMED_WAITING);
+        assertThat(sent).hasValueLessThan(100);
+
+        int heard = 0;
+        while (heard < 1_000 && here.next(LONG).isPresent()) {
+            heard++;
+        }
+        assertThat(heard).isEqualTo(1_000);
+        here.close();
+    }
+
+    @Test
+    void an_overlong_message_ends_the_session() {
+        dial("m1")
+                .send(
+                        FromAgent.newBuilder()
+                                .setRenewal(
+                                        Renewal.newBuilder()
+                                                .setSigningRequest(
+                                                        ByteString.copyFrom(new byte[3 << 20])))
+                                .build());
+
+        await().atMost(LONG).until(() -> ends.size() == 1);
+        await().atMost(LONG).until(() -> hall.lines.isEmpty() || hall.closed.get() == 1);
+        assertThat(hall.heard).isEmpty();
+    }
+
+    @Test
+    void a_master_that_is_not_the_one_dialled_is_not_spoken_to() {
+        dial("m2").send(beat(1));
+
+        await().atMost(LONG).until(() -> ends.size() == 1);
+        assertThat(hall.heard).isEmpty();
+    }
+
+    @Test
+    void a_connection_that_never_shakes_hands_is_ended() throws IOException {
+        try (Socket mute = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            mute.setSoTimeout((int) LONG.toMillis());
+            InputStream in = mute.getInputStream();
+
+            assertThat(in.read()).isEqualTo(-1);
+        }
+        assertThat(hall.lines).isEmpty();
+    }
+
+    @Test
+    void who_was_removed_is_told_first_and_then_sent_away() {
+        dial("m1").send(beat(1));
+        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+
+        server.disconnectRemoved("w2"::equals);
+        server.disconnectRemoved("w2"::equals);
+        server.disconnectRemoved("w1"::equals);
+        hall.lines.getFirst().send(seen(1));
+        await().atMost(LONG).until(() -> answers.size() == 1);
+        assertThat(ends).isEmpty();
+        server.disconnectRemoved("w1"::equals);
+
+        await().atMost(LONG).until(() -> ends.size() == 1 && hall.closed.get() == 1);
+    }
+}
