@@ -24,7 +24,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.etcd.EtcdProcess;
-import dev.covey.store.etcd.Mirror;
+import dev.covey.store.etcd.EtcdMirror;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.peer.PeerDirectory;
 import dev.covey.store.peer.PeerNetwork;
@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of the database. Reads come from a {@link Mirror} of the local etcd; writes are etcd
+ * One member of the database. Reads come from a {@link EtcdMirror} of the local etcd; writes are etcd
  * transactions that the active master's claim fences. Thread-safe; results arrive on virtual
  * threads.
  */
@@ -85,7 +85,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         EtcdClient client = new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
         local =
                 new LocalMember(
-                        config, ids.id(), record, client, new Mirror(client, this::advancedFrom));
+                        config, ids.id(), record, client, new EtcdMirror(client, this::advancedFrom));
         control = new StepLoop("store", this::control, clock);
         mirroring = new StepLoop("store-mirror", _ -> mirror(), clock);
         peers = new PeerNetwork(local, directory, sockets, control::wake, clock);
@@ -136,7 +136,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
         ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
         tasks.every(Duration.ofSeconds(1), () -> checker.check().ifPresent(ended::complete));
-        tasks.every(Duration.ofSeconds(10), new Compactor(local)::step);
+        tasks.every(Duration.ofSeconds(10), new HistoryCompactor(local)::step);
     }
 
     private Duration control(long now) {

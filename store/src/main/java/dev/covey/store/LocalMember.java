@@ -2,7 +2,7 @@ package dev.covey.store;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.store.etcd.EtcdClient;
-import dev.covey.store.etcd.Mirror;
+import dev.covey.store.etcd.EtcdMirror;
 import dev.covey.store.peer.PeerNetwork;
 import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.MemberStatus;
@@ -18,7 +18,7 @@ final class LocalMember implements PeerNetwork.Owner {
     final StoreConfig config;
     final MemberRecord record;
     final EtcdClient client;
-    final Mirror mirror;
+    final EtcdMirror mirror;
     private volatile MemberStatus raft;
     private volatile String crashLoop = "";
 
@@ -27,7 +27,7 @@ final class LocalMember implements PeerNetwork.Owner {
             String process,
             MemberRecord record,
             EtcdClient client,
-            Mirror mirror) {
+            EtcdMirror mirror) {
         this.config = config;
         this.record = record;
         this.client = client;

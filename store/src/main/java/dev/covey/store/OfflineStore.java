@@ -14,7 +14,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.etcd.EtcdProcess;
-import dev.covey.store.etcd.Mirror;
+import dev.covey.store.etcd.EtcdMirror;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.Rpc;
@@ -202,7 +202,7 @@ public record OfflineStore(Path program, String node) {
         }
 
         KeySpace load(long from, long last) {
-            Mirror mirror = new Mirror(client, _ -> {});
+            EtcdMirror mirror = new EtcdMirror(client, _ -> {});
             try {
                 mirror.load(from);
                 CompletableFuture<KeySpace> all = mirror.reach(last);

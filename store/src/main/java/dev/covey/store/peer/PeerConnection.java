@@ -25,7 +25,7 @@ final class PeerConnection implements Closeable {
     /** The sides take turns sending a length-prefixed {@link MemberStatus}. */
     static final int STATUS = 1;
 
-    /** Any number of times, the caller names its process and a {@link Tunnel} follows. */
+    /** Any number of times, the caller names its process and a {@link PeerTunnel} follows. */
     static final int TUNNEL = 2;
 
     private static final int MAX_STATUS_BYTES = 64 << 10;

@@ -45,7 +45,7 @@ final class PeerLink implements AutoCloseable {
     private final ServerSocketChannel socket;
     private final StepLoop poller;
 
-    private final Set<Tunnel> tunnels = ConcurrentHashMap.newKeySet();
+    private final Set<PeerTunnel> tunnels = ConcurrentHashMap.newKeySet();
     private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
     private volatile long answeredAt;
 
@@ -261,7 +261,7 @@ final class PeerLink implements AutoCloseable {
         if (tunnels.size() >= MAX_TUNNELS) {
             throw new IOException("too many tunnels");
         }
-        Tunnel tunnel = new Tunnel(remote, etcd, clock);
+        PeerTunnel tunnel = new PeerTunnel(remote, etcd, clock);
         tunnels.add(tunnel);
         try {
             // A stream may carry bytes one way only, so the poller watches for silence instead.
@@ -276,7 +276,7 @@ final class PeerLink implements AutoCloseable {
     private void closeIdle(Duration tunnelLimit, Duration poolLimit) {
         tunnels.stream()
                 .filter(tunnel -> tunnel.idle().compareTo(tunnelLimit) >= 0)
-                .forEach(Tunnel::close);
+                .forEach(PeerTunnel::close);
         for (Pooled idle : List.copyOf(pool)) {
             if (clock.since(idle.since()).compareTo(poolLimit) >= 0 && pool.remove(idle)) {
                 idle.connection().close();

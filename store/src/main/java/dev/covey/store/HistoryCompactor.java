@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Bounds the request log and etcd's history, on the leader. Blocks; for one thread. */
-final class Compactor {
+final class HistoryCompactor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryCompactor.class);
     private static final int REMEMBERED_REQUESTS = 65_536;
     private static final int PRUNE_BATCH = 4_096;
     private static final long GROWTH_BYTES = 8 << 20;
@@ -21,7 +21,7 @@ final class Compactor {
     private long compactedAt;
     private long smallestBytes;
 
-    Compactor(LocalMember local) {
+    HistoryCompactor(LocalMember local) {
         this.local = local;
     }
 

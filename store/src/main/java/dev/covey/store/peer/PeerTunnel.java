@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
  * empty chunk closes a direction. The next tunnel then reuses the TLS connection, because etcd
  * reconnects for every probe and a handshake each time would overload a busy machine.
  */
-final class Tunnel implements Closeable {
+final class PeerTunnel implements Closeable {
 
     private static final int CHUNK_BYTES = 16_000;
 
@@ -24,7 +24,7 @@ final class Tunnel implements Closeable {
     private final Clock clock;
     private volatile long usedAt;
 
-    Tunnel(PeerConnection remote, SocketChannel etcd, Clock clock) {
+    PeerTunnel(PeerConnection remote, SocketChannel etcd, Clock clock) {
         this.remote = remote;
         this.etcd = etcd;
         this.clock = clock;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory copy of the local etcd: one read at a revision, then one watch from the next. Its
  * revision never falls. Thread-safe, but only one thread may call {@link #follow}.
  */
-public final class Mirror {
+public final class EtcdMirror {
 
     private final EtcdClient client;
     private final LongConsumer onAdvance;
@@ -34,7 +34,7 @@ public final class Mirror {
      *
      * @param onAdvance gets the previous revision after each change; must not block
      */
-    public Mirror(EtcdClient client, LongConsumer onAdvance) {
+    public EtcdMirror(EtcdClient client, LongConsumer onAdvance) {
         this.client = client;
         this.onAdvance = onAdvance;
     }

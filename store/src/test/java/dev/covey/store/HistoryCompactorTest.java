@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-class CompactorTest {
+class HistoryCompactorTest {
 
     @Test
     void requestIdsAndHistoryStayBounded(@TempDir Path root) {
