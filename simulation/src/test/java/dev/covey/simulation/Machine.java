@@ -230,7 +230,7 @@ public final class Machine {
     public void stop() {
         agent().ifPresent(Agent::finish);
         kill();
-        core.stop(VpnDriver.Core.ENDS);
+        core.stop(VpnDriver.StopMode.ENDS);
     }
 
     private void end() {

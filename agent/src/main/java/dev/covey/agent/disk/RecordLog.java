@@ -21,10 +21,10 @@ import java.util.zip.CRC32C;
  * own checksum because a corrupt one would look like a torn write. The file has mode 0600. For one
  * thread at a time, and one process.
  */
-public final class RecordLog implements Records {
+public final class RecordLog implements AppendOnlyLog {
 
     /** The maximum size of a record body in bytes. */
-    public static final int MOST_BYTES = 8 << 20;
+    public static final int MAX_BYTES = 8 << 20;
 
     private static final byte[] MAGIC = {'C', 'V', 'Y', 'L', 'O', 'G', '1', '\n'};
     static final int HEAD = 3 * Integer.BYTES + 1;
@@ -58,7 +58,7 @@ public final class RecordLog implements Records {
                                 StandardOpenOption.WRITE),
                         MODE_0600);
         try {
-            LogReader reader = new LogReader(channel, MAGIC);
+            RecordLogReader reader = new RecordLogReader(channel, MAGIC);
             reader.replay(replay);
             if (reader.damaged()) {
                 Files.copy(file, beside(file, ".damaged"), StandardCopyOption.REPLACE_EXISTING);
@@ -66,7 +66,7 @@ public final class RecordLog implements Records {
             channel.truncate(reader.goodBytes());
             if (reader.goodBytes() == 0) {
                 write(channel.position(0), ByteBuffer.wrap(MAGIC));
-                forceNameOf(file);
+                syncDirectoryOf(file);
             }
             channel.position(channel.size());
             return new RecordLog(file, channel, reader.damaged());
@@ -119,7 +119,7 @@ public final class RecordLog implements Records {
             out.force(true);
         }
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceNameOf(file);
+        syncDirectoryOf(file);
         channel.close();
         return open(file, _ -> {});
     }
@@ -143,7 +143,7 @@ public final class RecordLog implements Records {
     }
 
     private static ByteBuffer frame(byte kind, ByteString body) {
-        if (body.size() > MOST_BYTES) {
+        if (body.size() > MAX_BYTES) {
             throw new IllegalArgumentException("a record of " + body.size() + " bytes");
         }
         return ByteBuffer.allocate(HEAD + body.size())
@@ -162,7 +162,7 @@ public final class RecordLog implements Records {
     }
 
     /** A new file survives a power failure only if its directory is synced too. */
-    private static void forceNameOf(Path file) throws IOException {
+    private static void syncDirectoryOf(Path file) throws IOException {
         try (FileChannel directory = FileChannel.open(parent(file), StandardOpenOption.READ)) {
             directory.force(true);
         }

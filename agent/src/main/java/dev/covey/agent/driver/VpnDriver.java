@@ -19,16 +19,16 @@ public interface VpnDriver {
     /**
      * The actual state of an open inbound.
      *
-     * @param shape see {@link Inbound#shape}
+     * @param fingerprint see {@link InboundConfig#fingerprint}
      * @param users credentials by user number
      */
-    record Served(String shape, Map<Long, String> users) {}
+    record Served(String fingerprint, Map<Long, String> users) {}
 
     /** Returns why the core does not support this inbound; empty if it does. */
-    Optional<String> refuses(Inbound inbound);
+    Optional<String> unsupportedReason(InboundConfig inbound);
 
     /** Returns whether a previous driver may have left a core running that must be adopted. */
-    default boolean leftBehind() {
+    default boolean mayHaveOrphanedCore() {
         return false;
     }
 
@@ -38,7 +38,7 @@ public interface VpnDriver {
      * @return id of the running core, new for each start
      * @throws DriverException if no core is running; the message says why and what to do
      */
-    String ensure() throws DriverException;
+    String ensureRunning() throws DriverException;
 
     /** Returns the open inbounds by id. */
     Map<String, Served> served() throws DriverException;
@@ -47,22 +47,22 @@ public interface VpnDriver {
      * Sets where the users of each inbound may connect. Call it with all inbounds, before opening
      * them.
      */
-    default void route(Collection<Inbound> inbounds) throws DriverException {}
+    default void route(Collection<InboundConfig> inbounds) throws DriverException {}
 
     /** Opens or replaces an inbound. Existing connections stay open. */
-    void open(Inbound inbound, Map<Long, String> users) throws DriverException;
+    void open(InboundConfig inbound, Map<Long, String> users) throws DriverException;
 
     /** Closes an inbound and its connections. */
     void close(String inbound) throws DriverException;
 
     /** Adds users to an inbound, replacing credentials that have changed. */
-    void admit(String inbound, Map<Long, String> users) throws DriverException;
+    void addUsers(String inbound, Map<Long, String> users) throws DriverException;
 
     /** Removes users from an inbound and closes their connections to it. */
-    void expel(String inbound, Collection<Long> users) throws DriverException;
+    void removeUsers(String inbound, Collection<Long> users) throws DriverException;
 
     /** Reads all counters without resetting them; empty if no core runs. */
-    Optional<Reading> read();
+    Optional<TrafficReading> read();
 
     /** Returns warnings for the node's administrator. */
     List<String> warnings();
@@ -78,12 +78,12 @@ public interface VpnDriver {
     /**
      * Stops this driver.
      *
-     * @param core whether the core stops too
+     * @param mode whether the core stops too
      */
-    void stop(Core core);
+    void stop(StopMode mode);
 
     /** Whether the core stops together with its driver. */
-    enum Core {
+    enum StopMode {
         /** The core stops. */
         ENDS,
         /** The core keeps running until the next driver adopts it. */

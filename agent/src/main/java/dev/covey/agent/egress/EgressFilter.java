@@ -1,8 +1,8 @@
 package dev.covey.agent.egress;
 
-import dev.covey.agent.network.Programs;
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.TunnelException;
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.wire.v1.NodeAddress;
@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class EgressFilter {
     private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
 
-    private static final Programs PROGRAMS = new Programs(System.getenv().getOrDefault("PATH", ""));
-    private final Daemon core;
+    private static final HostPrograms PROGRAMS = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private final ManagedDaemon core;
     private final TrafficClasses classes;
     private final Map<String, List<InetAddress>> resolved = new ConcurrentHashMap<>();
     private volatile Map<String, EgressPolicy> policies = Map.of();
@@ -43,7 +43,7 @@ public final class EgressFilter {
      *
      * @param stateFile keeps the traffic classes of inbounds
      */
-    public EgressFilter(Daemon core, Path stateFile) {
+    public EgressFilter(ManagedDaemon core, Path stateFile) {
         this.core = core;
         this.classes = new TrafficClasses(stateFile);
     }
@@ -116,7 +116,7 @@ public final class EgressFilter {
     /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
     public synchronized void repair() {
         if (installed != null
-                && !PROGRAMS.may(
+                && !PROGRAMS.tryRun(
                         "nft",
                         "list",
                         "chain",
@@ -142,7 +142,7 @@ public final class EgressFilter {
                                     () -> new IOException("the VPN core has no user of its own"));
             EgressRuleset wanted = new EgressRuleset(uid, allowed, nodes());
             if (!wanted.equals(installed)) {
-                PROGRAMS.must(wanted.text(), "nft", "-f", "-");
+                PROGRAMS.runOrThrow(wanted.text(), "nft", "-f", "-");
                 installed = wanted;
             }
         } catch (IOException | TunnelException e) {
@@ -185,12 +185,12 @@ public final class EgressFilter {
     }
 
     /** Removes the table of a stopped core while no agent runs. */
-    public static void removeTable(Daemon core) {
+    public static void removeTable(ManagedDaemon core) {
         try {
             core.ownUser()
                     .ifPresent(
                             uid ->
-                                    PROGRAMS.may(
+                                    PROGRAMS.tryRun(
                                             "nft",
                                             "delete",
                                             "table",

@@ -1,6 +1,6 @@
 package dev.covey.agent.health;
 
-import dev.covey.agent.report.Report;
+import dev.covey.agent.report.StatusReporter;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
@@ -28,12 +28,12 @@ public final class HostMonitor implements AutoCloseable {
 
     private final PauseDetector pauses = new PauseDetector(PAUSE, CpuTimes::read);
     private final DiskMonitor disk;
-    private final Report report;
+    private final StatusReporter report;
     private final List<StepLoop> loops;
     private volatile List<HostAlert> alerts = List.of();
 
     /** Starts monitoring. It keeps a one-block probe file in the directory. */
-    public HostMonitor(Path directory, Report report, Clock clock) {
+    public HostMonitor(Path directory, StatusReporter report, Clock clock) {
         this.report = report;
         this.disk =
                 new DiskMonitor(

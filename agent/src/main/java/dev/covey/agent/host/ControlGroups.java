@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class ControlGroups {
 
-    private static final int DEEPEST = 5;
+    private static final int MAX_DEPTH = 5;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long QUOTA_PERIOD_NANOS = 100_000_000;
     private static final int MAX_THREADS = 256;
@@ -128,7 +128,7 @@ public final class ControlGroups {
         try (Stream<Path> all =
                 Files.find(
                         below,
-                        DEEPEST,
+                        MAX_DEPTH,
                         (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
             return all.findFirst().orElseThrow(() -> new IOException("no cgroup for " + container));
         } catch (UncheckedIOException e) {

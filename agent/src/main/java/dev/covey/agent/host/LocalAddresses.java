@@ -9,7 +9,7 @@ import java.util.List;
 /** The IP addresses of this machine. Sends nothing; safe from any thread. */
 public final class LocalAddresses {
 
-    private static final int MOST = 64;
+    private static final int MAX_ADDRESSES = 64;
 
     private LocalAddresses() {}
 
@@ -23,7 +23,7 @@ public final class LocalAddresses {
                             address ->
                                     !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                     .map(address -> address.getHostAddress().split("%")[0])
-                    .limit(MOST)
+                    .limit(MAX_ADDRESSES)
                     .toList();
         } catch (SocketException e) {
             return List.of();

@@ -56,8 +56,8 @@ public final class SocketDiag {
      * Closes exactly this connection, in any state. It is looked up first and closed by its kernel
      * cookie: if it were already gone, its addresses alone would match and close the listener.
      */
-    public Outcome end(Flow flow) throws IOException {
-        try (Netlink netlink = new Netlink(NETLINK_SOCK_DIAG)) {
+    public Outcome destroy(TcpFlow flow) throws IOException {
+        try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
             ByteBuffer found = ask(netlink, SOCK_DIAG_BY_FAMILY, REQUEST_ONE, flow, NO_COOKIE);
             if (isError(found) || !flow.equals(flow(found, 0))) {
                 return isError(found) ? outcome(error(found)) : Outcome.GONE;
@@ -67,7 +67,7 @@ public final class SocketDiag {
         }
     }
 
-    private static ByteBuffer ask(Netlink netlink, short type, short flags, Flow flow, long cookie)
+    private static ByteBuffer ask(NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
             throws IOException {
         ByteBuffer request = request(type, flags, familyOf(flow), ALL_STATES);
         request.putShort(networkOrder(flow.local().getPort()));
@@ -80,17 +80,17 @@ public final class SocketDiag {
     }
 
     /** Returns the established and half-closed connections on a local port. */
-    public List<Flow> on(int localPort) throws IOException {
-        List<Flow> found = new ArrayList<>();
+    public List<TcpFlow> listOnPort(int localPort) throws IOException {
+        List<TcpFlow> found = new ArrayList<>();
         collect(AF_INET, localPort, found);
         collect(AF_INET6, localPort, found);
         return found;
     }
 
-    private static void collect(byte family, int localPort, List<Flow> found) throws IOException {
+    private static void collect(byte family, int localPort, List<TcpFlow> found) throws IOException {
         ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
         request.putShort(networkOrder(localPort));
-        try (Netlink netlink = new Netlink(NETLINK_SOCK_DIAG)) {
+        try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
             netlink.send(request.rewind());
             boolean more = true;
             while (more) {
@@ -99,7 +99,7 @@ public final class SocketDiag {
         }
     }
 
-    private static boolean read(ByteBuffer datagram, int localPort, List<Flow> found)
+    private static boolean read(ByteBuffer datagram, int localPort, List<TcpFlow> found)
             throws IOException {
         for (int at = 0; at + HEAD <= datagram.limit(); ) {
             int length = datagram.getInt(at);
@@ -110,7 +110,7 @@ public final class SocketDiag {
             if (isError(datagram)) {
                 throw new IOException("sock_diag: error " + error(datagram));
             }
-            Flow flow = flow(datagram, at);
+            TcpFlow flow = flow(datagram, at);
             if (flow.local().getPort() == localPort) {
                 found.add(flow);
             }
@@ -119,10 +119,10 @@ public final class SocketDiag {
         return true;
     }
 
-    private static Flow flow(ByteBuffer datagram, int at) throws UnknownHostException {
+    private static TcpFlow flow(ByteBuffer datagram, int at) throws UnknownHostException {
         int size = datagram.get(at + HEAD) == AF_INET ? 4 : 16;
         int id = at + SOCKET_ID;
-        return new Flow(
+        return new TcpFlow(
                 new InetSocketAddress(address(datagram, id + 4, size), port(datagram, id)),
                 new InetSocketAddress(address(datagram, id + 20, size), port(datagram, id + 2)));
     }
@@ -139,7 +139,7 @@ public final class SocketDiag {
     }
 
     private static ByteBuffer request(short type, short flags, byte family, int states) {
-        return Netlink.message(REQUEST)
+        return NetlinkSocket.message(REQUEST)
                 .putInt(REQUEST)
                 .putShort(type)
                 .putShort(flags)
@@ -152,7 +152,7 @@ public final class SocketDiag {
                 .putInt(states);
     }
 
-    private static byte familyOf(Flow flow) {
+    private static byte familyOf(TcpFlow flow) {
         boolean v4 =
                 flow.local().getAddress() instanceof Inet4Address
                         && flow.remote().getAddress() instanceof Inet4Address;

@@ -1,6 +1,6 @@
 package dev.covey.agent.probe;
 
-import dev.covey.agent.report.Report;
+import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.ProbeRunner;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -63,7 +63,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private static final byte[] EXPECTED = Json.utf8("HTTP/1.1 403");
 
     private final ProbeClient client;
-    private final Report report;
+    private final StatusReporter report;
     private final TaskRunner tasks;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
@@ -78,7 +78,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
      * @param directory for the client alone
      * @param report gets a warning while the client cannot be started
      */
-    public InboundProber(Path xray, Path directory, Report report, TaskRunner tasks, Clock clock) {
+    public InboundProber(Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
         this.client = new ProbeClient(xray, directory);
         this.report = report;
         this.tasks = tasks;

@@ -1,6 +1,6 @@
 package dev.covey.agent.probe;
 
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.TaskRunner;
@@ -22,14 +22,14 @@ final class ProbeClient {
 
     private final Path binary;
     private final Path directory;
-    private final Daemon daemon;
+    private final ManagedDaemon daemon;
     private List<ProbeTarget> configured = List.of();
     private @Nullable Process process;
 
     ProbeClient(Path binary, Path directory) {
         this.binary = binary;
         this.directory = directory.toAbsolutePath();
-        this.daemon = new Daemon("probe", directory);
+        this.daemon = new ManagedDaemon("probe", directory);
     }
 
     /** Starts the client unless it runs with these targets; the caller closes the result. */

@@ -24,10 +24,10 @@ final class SocketDiagTest {
                 Socket oneHere = server.accept();
                 Socket two = new Socket(dial, server.getLocalPort());
                 Socket twoHere = server.accept()) {
-            assertThat(diag.on(server.getLocalPort()))
+            assertThat(diag.listOnPort(server.getLocalPort()))
                     .containsExactlyInAnyOrder(flow(oneHere), flow(twoHere));
 
-            SocketDiag.Outcome outcome = diag.end(flow(oneHere));
+            SocketDiag.Outcome outcome = diag.destroy(flow(oneHere));
             assumeTrue(
                     outcome == SocketDiag.Outcome.ENDED,
                     "this kernel or user may not end connections: " + outcome);
@@ -35,9 +35,9 @@ final class SocketDiagTest {
             assertThatThrownBy(() -> one.getInputStream().read()).hasMessageContaining("reset");
             twoHere.getOutputStream().write(7);
             assertThat(two.getInputStream().read()).isEqualTo(7);
-            assertThat(diag.on(server.getLocalPort())).containsExactly(flow(twoHere));
+            assertThat(diag.listOnPort(server.getLocalPort())).containsExactly(flow(twoHere));
 
-            assertThat(diag.end(flow(oneHere))).isEqualTo(SocketDiag.Outcome.GONE);
+            assertThat(diag.destroy(flow(oneHere))).isEqualTo(SocketDiag.Outcome.GONE);
             try (Socket three = new Socket(dial, server.getLocalPort());
                     Socket threeHere = server.accept()) {
                 assertThat(threeHere.getPort()).isEqualTo(three.getLocalPort());
@@ -45,8 +45,8 @@ final class SocketDiagTest {
         }
     }
 
-    private static Flow flow(Socket here) {
-        return new Flow(
+    private static TcpFlow flow(Socket here) {
+        return new TcpFlow(
                 (InetSocketAddress) here.getLocalSocketAddress(),
                 (InetSocketAddress) here.getRemoteSocketAddress());
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Certificates that are due when a test says so. */
-final class FakeCertificates implements Certificates {
+final class FakeCertificates implements AgentCertificates {
     boolean due;
     boolean keysDue;
     Held held = Held.getDefaultInstance();
@@ -41,7 +41,7 @@ final class FakeCertificates implements Certificates {
     }
 
     @Override
-    public void told(List<byte[]> authorities, String replacedKey) {
+    public void updateTrust(List<byte[]> authorities, String replacedKey) {
         due = true;
     }
 

@@ -130,8 +130,8 @@ final class FakeMasters implements MasterDialer {
     }
 
     /** The agent that talks to them. */
-    static Talk.Self agent(FakeClock clock) {
-        return new Talk.Self(
+    static MasterSessionHandler.AgentInfo agent(FakeClock clock) {
+        return new MasterSessionHandler.AgentInfo(
                 "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIdGenerator(7));
     }
 }

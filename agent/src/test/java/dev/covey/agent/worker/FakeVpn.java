@@ -1,8 +1,8 @@
 package dev.covey.agent.worker;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading;
 import dev.covey.agent.driver.VpnDriver;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,11 +17,11 @@ import java.util.TreeMap;
 /** A core in memory that does what it is told, dies and fails as a test says. */
 final class FakeVpn implements VpnDriver {
 
-    final Map<String, Inbound> inbounds = new TreeMap<>();
+    final Map<String, InboundConfig> inbounds = new TreeMap<>();
     final Map<String, Map<Long, String>> users = new TreeMap<>();
     final List<String> calls = new ArrayList<>();
     final Set<Integer> takenPorts = new HashSet<>();
-    boolean leftBehind;
+    boolean mayHaveOrphanedCore;
     boolean ensured;
     private int starts = 1;
     private String missing = "";
@@ -38,19 +38,19 @@ final class FakeVpn implements VpnDriver {
     }
 
     @Override
-    public Optional<String> refuses(Inbound inbound) {
+    public Optional<String> unsupportedReason(InboundConfig inbound) {
         return inbound.protocol().equals("vlessReality")
                 ? Optional.empty()
                 : Optional.of("This core does not speak " + inbound.protocol() + ".");
     }
 
     @Override
-    public boolean leftBehind() {
-        return leftBehind;
+    public boolean mayHaveOrphanedCore() {
+        return mayHaveOrphanedCore;
     }
 
     @Override
-    public String ensure() throws DriverException {
+    public String ensureRunning() throws DriverException {
         ensured = true;
         if (!missing.isEmpty()) {
             throw new DriverException(missing);
@@ -62,12 +62,12 @@ final class FakeVpn implements VpnDriver {
     public Map<String, Served> served() {
         Map<String, Served> served = new HashMap<>();
         inbounds.forEach(
-                (id, inbound) -> served.put(id, new Served(inbound.shape(), Map.copyOf(of(id)))));
+                (id, inbound) -> served.put(id, new Served(inbound.fingerprint(), Map.copyOf(of(id)))));
         return served;
     }
 
     @Override
-    public void open(Inbound inbound, Map<Long, String> admitted) throws DriverException {
+    public void open(InboundConfig inbound, Map<Long, String> admitted) throws DriverException {
         calls.add("open " + inbound.id() + " " + new TreeMap<>(admitted).keySet());
         if (takenPorts.contains(inbound.port())) {
             throw new DriverException("Port " + inbound.port() + " is taken.");
@@ -84,13 +84,13 @@ final class FakeVpn implements VpnDriver {
     }
 
     @Override
-    public void admit(String inbound, Map<Long, String> admitted) {
+    public void addUsers(String inbound, Map<Long, String> admitted) {
         calls.add("admit " + inbound + " " + new TreeMap<>(admitted).keySet());
         of(inbound).putAll(admitted);
     }
 
     @Override
-    public void expel(String inbound, Collection<Long> gone) {
+    public void removeUsers(String inbound, Collection<Long> gone) {
         calls.add("expel " + inbound + " " + gone.stream().sorted().toList());
         of(inbound).keySet().removeAll(gone);
     }
@@ -106,7 +106,7 @@ final class FakeVpn implements VpnDriver {
     }
 
     @Override
-    public Optional<Reading> read() {
+    public Optional<TrafficReading> read() {
         return Optional.empty();
     }
 
@@ -119,5 +119,5 @@ final class FakeVpn implements VpnDriver {
     public void onChange(Runnable wake) {}
 
     @Override
-    public void stop(Core core) {}
+    public void stop(StopMode mode) {}
 }

@@ -1,7 +1,7 @@
 package dev.covey.dist.directory;
 
 import dev.covey.agent.driver.xray.XrayDriver;
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -308,7 +308,7 @@ public final class DataDirectory {
     public void stopDaemons() {
         stopDatabase();
         XrayDriver.stopCore(vpnCore());
-        Daemon.stopAll(agent());
+        ManagedDaemon.stopAll(agent());
     }
 
     private void stopDatabase() {

@@ -1,7 +1,7 @@
 package dev.covey.dist.doctor;
 
 import dev.covey.agent.health.DiskSpace;
-import dev.covey.agent.session.Session;
+import dev.covey.agent.session.MasterConnector;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.preflight.OwnAddress;
@@ -22,7 +22,7 @@ record NodeChecks(Observation seen) {
         Optional<String> duplicate = seen.self().duplicate();
         if (duplicate.isPresent()) {
             // A copy lacks the node's address, too, but it must not take that address over.
-            findings.add(Finding.bad("identity", duplicate.get(), Session.DUPLICATE_REMEDY));
+            findings.add(Finding.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
             return findings;
         }
         findings.add(address());

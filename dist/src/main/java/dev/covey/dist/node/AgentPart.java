@@ -1,40 +1,40 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.balancer.Balancing;
-import dev.covey.agent.balancer.haproxy.Haproxy;
-import dev.covey.agent.desired.Desired;
-import dev.covey.agent.desired.DesiredLog;
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.balancer.haproxy.HaproxyDriver;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.health.HostMonitor;
 import dev.covey.agent.host.BootClock;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.LocalAddresses;
-import dev.covey.agent.host.Vitals;
-import dev.covey.agent.host.VitalsReader;
-import dev.covey.agent.instance.Attendant;
-import dev.covey.agent.instance.Console;
-import dev.covey.agent.instance.Disks;
-import dev.covey.agent.instance.Gauge;
-import dev.covey.agent.instance.ImageMaker;
-import dev.covey.agent.instance.Keeper;
+import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.host.HostMetricsReader;
+import dev.covey.agent.instance.NodeRequestHandler;
+import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.ImageExporter;
+import dev.covey.agent.instance.ContainerReconciler;
 import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.instance.Restarts;
+import dev.covey.agent.instance.RestartRequests;
 import dev.covey.agent.instance.docker.DockerEngine;
-import dev.covey.agent.instance.docker.Rehearsal;
-import dev.covey.agent.leash.Permits;
-import dev.covey.agent.leash.ProcessLeash;
-import dev.covey.agent.meter.Journal;
-import dev.covey.agent.meter.Live;
-import dev.covey.agent.meter.Meter;
-import dev.covey.agent.network.Names;
-import dev.covey.agent.network.Networking;
-import dev.covey.agent.network.wireguard.WireGuard;
-import dev.covey.agent.report.Report;
-import dev.covey.agent.session.MasterBook;
-import dev.covey.agent.session.Session;
-import dev.covey.agent.session.Talk;
-import dev.covey.agent.time.ClusterTime;
-import dev.covey.agent.worker.Worker;
+import dev.covey.agent.instance.docker.DockerClientWarmup;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.watchdog.ProcessWatchdog;
+import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.meter.HeartbeatMetrics;
+import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.network.NetworkReconciler;
+import dev.covey.agent.network.wireguard.WireGuardDriver;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.worker.VpnReconciler;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.HealthServer;
 import dev.covey.dist.health.NodeHealth;
@@ -59,16 +59,16 @@ import java.util.function.Consumer;
 final class AgentPart implements AutoCloseable {
 
     private final Surroundings around;
-    private final Session session;
-    private final Live live = new Live();
-    private final Report report = new Report();
+    private final MasterConnector connector;
+    private final HeartbeatMetrics metrics = new HeartbeatMetrics();
+    private final StatusReporter report = new StatusReporter();
     private final VpnDriver driver;
-    private final Permits permits;
-    private final Gauge gauge;
-    private final Haproxy proxy;
-    private final WireGuard tunnels;
+    private final SingletonLeases leases;
+    private final InstanceLoadSampler sampler;
+    private final HaproxyDriver proxy;
+    private final WireGuardDriver tunnels;
     private final Closing closing = new Closing();
-    private VpnDriver.Core coreOnClose = VpnDriver.Core.GOES_ON;
+    private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
 
     static AgentPart start(
             Surroundings around, Links links, Mastership mastership, Consumer<Problem> end) {
@@ -88,62 +88,62 @@ final class AgentPart implements AutoCloseable {
             throws IOException {
         this.around = around;
         Path directory = around.directory().agent();
-        Desired desired = new Desired();
-        DesiredLog log = closing.add(new DesiredLog(directory.resolve("desired"), desired));
-        Journal journal = closing.add(new Journal(directory.resolve("journal")));
-        ClusterTime time = new ClusterTime(around.clock());
+        DesiredState desired = new DesiredState();
+        DesiredStateLog log = closing.add(new DesiredStateLog(directory.resolve("desired"), desired));
+        UsageJournal journal = closing.add(new UsageJournal(directory.resolve("journal")));
+        ClusterTimeEstimate time = new ClusterTimeEstimate(around.clock());
         driver = new Drivers(around).vpn();
-        Meter meter = new Meter(driver, journal, live, vitals(), report);
+        TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
         Certified certificates = new Certified(around, mastership::isCalled);
-        Names names = new Names(around.node().nodeId(), directory.resolve("names"));
-        DockerEngine engine = closing.add(docker(names));
-        Restarts restarts = new Restarts();
-        permits = leashed();
+        HostsFiles files = new HostsFiles(around.node().nodeId(), directory.resolve("names"));
+        DockerEngine engine = closing.add(docker(files));
+        RestartRequests restarts = new RestartRequests();
+        leases = leashed();
         proxy = haproxy(directory);
         tunnels = wireGuard(directory);
-        gauge = new Gauge(new ControlGroups(Path.of("/sys/fs/cgroup")), around.clock());
-        Talk.Parts parts =
-                new Talk.Parts(
+        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), around.clock());
+        MasterSessionHandler.Dependencies dependencies =
+                new MasterSessionHandler.Dependencies(
                         self(links),
                         desired,
                         report,
                         journal,
                         certificates,
                         mastership::told,
-                        attendant(engine.console(around.tasks()), restarts),
+                        attendant(engine.operations(around.tasks()), restarts),
                         time,
-                        permits,
+                        leases,
                         Optional.of(closing.add(new Drivers(around).prober(report))));
         mastership.onTrouble(now -> report.warnings("master", now));
-        MasterBook book =
-                new MasterBook(around.directory().masters(), certificates, Optional.of(own()));
-        session = new Session(links, book, parts, why -> end.accept(removed(why)));
+        MasterAddressBook book =
+                new MasterAddressBook(around.directory().masters(), certificates, Optional.of(own()));
+        connector = new MasterConnector(links, book, dependencies, why -> end.accept(removed(why)));
         monitor(report, mastership);
-        Worker worker = new Worker(desired, log, driver, time, report);
+        VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
         // Closed in reverse order: the meter takes a final reading once nothing else uses the
         // driver, so a planned stop loses no usage.
         closing.add(() -> driver.stop(coreOnClose));
-        closing.add(() -> meter.finish(coreOnClose == VpnDriver.Core.ENDS));
-        StepLoop talking = loop("session", session);
-        session.onWork(talking::wake);
-        StepLoop working = loop("worker", worker);
+        closing.add(() -> meter.finish(coreOnClose == VpnDriver.StopMode.ENDS));
+        StepLoop talking = loop("session", connector);
+        connector.onWork(talking::wake);
+        StepLoop working = loop("worker", reconciler);
         desired.onChange(working::wake);
-        Disks disks = new Disks(desired, engine);
+        DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
         StepLoop keeping = loop("instances", keeper(desired, engine, restarts, disks, report));
         wake(keeping, desired, restarts);
-        permits.onChange(talking::wake, keeping::wake);
+        leases.onChange(talking::wake, keeping::wake);
         driver.onChange(working::wake);
         report.onChange(talking::wake);
         meter.onChange(talking::wake);
         working.start();
         loop("meter", meter).start();
         keeping.start();
-        others(desired, names, report).forEach(StepLoop::start);
+        others(desired, files, report).forEach(StepLoop::start);
         loop("disks", disks).start();
         talking.start();
     }
 
-    private void monitor(Report report, Mastership mastership) throws IOException {
+    private void monitor(StatusReporter report, Mastership mastership) throws IOException {
         HostMonitor host =
                 closing.add(new HostMonitor(around.directory().agent(), report, around.clock()));
         closing.add(
@@ -156,68 +156,68 @@ final class AgentPart implements AutoCloseable {
     private NodeHealth health(HostMonitor host, Mastership mastership) {
         return new NodeHealth(
                 master(),
-                session.standing().why(),
-                session.duplicate().orElse(""),
+                connector.status().why(),
+                connector.duplicate().orElse(""),
                 mastership.store().flatMap(EtcdStore::trouble).orElse(""),
                 host.alerts());
     }
 
     /** Wakes the container loop on changes that a user may be waiting for. */
-    private void wake(StepLoop keeping, Desired desired, Restarts restarts) {
+    private void wake(StepLoop keeping, DesiredState desired, RestartRequests restarts) {
         desired.onChange(keeping::wake);
-        restarts.onAsked(keeping::wake);
+        restarts.onRequested(keeping::wake);
         around.images().onSettled(keeping::wake);
     }
 
-    private Attendant attendant(Console console, Restarts restarts) {
+    private NodeRequestHandler attendant(ContainerOperations operations, RestartRequests restarts) {
         Path passing = around.directory().agent().resolve("images");
-        return new Attendant(console, restarts, new ImageMaker(console, passing), around.tasks());
+        return new NodeRequestHandler(operations, restarts, new ImageExporter(operations, passing), around.tasks());
     }
 
     /** Creates the loops that depend only on the desired state. */
-    private List<StepLoop> others(Desired desired, Names names, Report report) {
+    private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
         List<StepLoop> others =
                 List.of(
-                        loop("balancers", new Balancing(desired, proxy, report)),
-                        loop("networks", new Networking(desired, tunnels, names, report)));
+                        loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                        loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;
     }
 
-    private Talk.Self self(Links links) {
-        return new Talk.Self(
+    private MasterSessionHandler.AgentInfo self(Links links) {
+        return new MasterSessionHandler.AgentInfo(
                 Version.text(),
                 around.ids().id(),
                 LocalAddresses::list,
                 () ->
-                        live.metrics().toBuilder()
+                        metrics.metrics().toBuilder()
                                 .addAllLinks(links.sights())
-                                .addAllInstances(gauge.read())
+                                .addAllInstances(sampler.read())
                                 .addAllMembers(proxy.loads())
                                 .build(),
                 around.clock(),
                 around.ids());
     }
 
-    private DockerEngine docker(Names names) {
+    private DockerEngine docker(HostsFiles files) {
         Path socket = around.directory().ready().resolveSibling("podman.sock");
         if (System.getenv("COVEY_TRAIN") != null) {
             Path own = socket.resolveSibling("rehearsal.sock");
-            around.tasks().execute(() -> Rehearsal.run(own, names, around.tasks(), around.clock()));
+            around.tasks().execute(() -> DockerClientWarmup.run(own, files, around.tasks(), around.clock()));
         }
         LogArchive logs =
                 new LogArchive(around.directory().agent().resolve("instance-logs"), around.clock());
         loop("instance-logs", logs).start();
         return new DockerEngine(
-                around.node().nodeId(), socket, names, logs, System.getenv(), around.clock());
+                around.node().nodeId(), socket, files, logs, System.getenv(), around.clock());
     }
 
-    private Haproxy haproxy(Path directory) {
-        return new Haproxy(directory.resolve("balancers"), System.getenv(), around.clock());
+    private HaproxyDriver haproxy(Path directory) {
+        return new HaproxyDriver(directory.resolve("balancers"), System.getenv(), around.clock());
     }
 
-    private WireGuard wireGuard(Path directory) throws IOException {
-        return new WireGuard(
+    private WireGuardDriver wireGuard(Path directory) throws IOException {
+        return new WireGuardDriver(
                 around.node().nodeId(),
                 directory.resolve("tunnel.key"),
                 NodePorts.tunnels(around.node().ports()),
@@ -225,42 +225,42 @@ final class AgentPart implements AutoCloseable {
                 around.ids()::secret);
     }
 
-    private VitalsReader vitals() {
-        return new VitalsReader(Path.of("/proc"), around.directory().root());
+    private HostMetricsReader vitals() {
+        return new HostMetricsReader(Path.of("/proc"), around.directory().root());
     }
 
-    private Keeper keeper(
-            Desired desired, DockerEngine engine, Restarts restarts, Disks disks, Report report)
+    private ContainerReconciler keeper(
+            DesiredState desired, DockerEngine engine, RestartRequests restarts, DiskQuotaEnforcer disks, StatusReporter report)
             throws IOException {
-        Vitals vitals = vitals().read(around.clock().nanos());
+        HostMetrics hostMetrics = vitals().read(around.clock().nanos());
         Capacity capacity =
                 Capacity.newBuilder()
                         .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
-                        .setMemoryBytes(vitals.memoryTotalBytes())
-                        .setDiskBytes(vitals.diskTotalBytes())
-                        .setBalancer(proxy.isThere())
+                        .setMemoryBytes(hostMetrics.memoryTotalBytes())
+                        .setDiskBytes(hostMetrics.diskTotalBytes())
+                        .setBalancer(proxy.isAvailable())
                         .setTunnelKey(tunnels.key())
                         .build();
-        loop("gauge", gauge).start();
-        return new Keeper(
+        loop("gauge", sampler).start();
+        return new ContainerReconciler(
                 desired,
-                new Keeper.Ports(
+                new ContainerReconciler.Ports(
                         engine,
                         around.images(),
                         () -> capacity,
-                        () -> session.standing().live(),
+                        () -> connector.status().live(),
                         restarts,
-                        permits,
-                        gauge,
+                        leases,
+                        sampler,
                         disks),
                 report,
-                MasterBook.Shelf.file(around.directory().agent().resolve("instances")));
+                MasterAddressBook.TextStorage.file(around.directory().agent().resolve("instances")));
     }
 
-    private Permits leashed() throws IOException {
+    private SingletonLeases leashed() throws IOException {
         BootClock clock = new BootClock(Path.of("/proc/uptime"));
-        return new Permits(
-                clock, ProcessLeash.of(around.node().nodeId(), around.directory().root(), clock));
+        return new SingletonLeases(
+                clock, ProcessWatchdog.of(around.node().nodeId(), around.directory().root(), clock));
     }
 
     private StepLoop loop(String name, StepLoop.Step step) {
@@ -271,9 +271,9 @@ final class AgentPart implements AutoCloseable {
      * Returns the address at which the agent reaches a master on the same node: loopback, or the
      * single listen address.
      */
-    private MasterBook.Own own() {
+    private MasterAddressBook.LocalMaster own() {
         NodeFile node = around.node();
-        return new MasterBook.Own(node.nodeId(), node.within(node.ports().agents()));
+        return new MasterAddressBook.LocalMaster(node.nodeId(), node.within(node.ports().agents()));
     }
 
     private static Problem removed(String why) {
@@ -289,11 +289,11 @@ final class AgentPart implements AutoCloseable {
      * assignments.
      */
     boolean ready() {
-        return session.standing().live() || (serves() && session.duplicate().isEmpty());
+        return connector.status().live() || (serves() && connector.duplicate().isEmpty());
     }
 
     void stopCoreOnClose() {
-        coreOnClose = VpnDriver.Core.ENDS;
+        coreOnClose = VpnDriver.StopMode.ENDS;
     }
 
     /** Replaces the node's warnings from one source. */
@@ -303,12 +303,12 @@ final class AgentPart implements AutoCloseable {
 
     /** Why it is not ready. */
     String why() {
-        return "no master takes its heartbeats: " + session.standing().why();
+        return "no master takes its heartbeats: " + connector.status().why();
     }
 
     /** Returns the master that accepts this node's heartbeats, or an empty string. */
     String master() {
-        return session.standing().live() ? session.standing().master() : "";
+        return connector.status().live() ? connector.status().master() : "";
     }
 
     /** True while the core answers. */
@@ -318,7 +318,7 @@ final class AgentPart implements AutoCloseable {
 
     /** Returns the node's current metrics. */
     Metrics metrics() {
-        return live.metrics();
+        return metrics.metrics();
     }
 
     @Override

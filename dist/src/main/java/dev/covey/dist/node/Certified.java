@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
 import dev.covey.wire.CertificateMessages;
-import dev.covey.agent.session.Certificates;
+import dev.covey.agent.session.AgentCertificates;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.RenewalSchedule;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the agent access to the node's certificates. Safe from any thread. */
-final class Certified implements Certificates {
+final class Certified implements AgentCertificates {
 
     private final Surroundings around;
     private final BooleanSupplier toBeMaster;
@@ -71,7 +71,7 @@ final class Certified implements Certificates {
     }
 
     @Override
-    public void told(List<byte[]> authorities, String replacedKey) {
+    public void updateTrust(List<byte[]> authorities, String replacedKey) {
         replaced = replacedKey;
         if (!authorities.isEmpty()) {
             identity().believe(authorities(authorities));

@@ -4,7 +4,7 @@ import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.driver.xray.XrayDriver;
 import dev.covey.agent.driver.xray.XraySettings;
 import dev.covey.agent.probe.InboundProber;
-import dev.covey.agent.report.Report;
+import dev.covey.agent.report.StatusReporter;
 import dev.covey.dist.program.Core;
 import java.nio.file.Path;
 
@@ -18,7 +18,7 @@ final class Drivers {
     }
 
     /** Probes inbounds, with the core's program as the client. */
-    InboundProber prober(Report report) {
+    InboundProber prober(StatusReporter report) {
         return new InboundProber(
                 Core.find().orElse(Path.of("xray")),
                 around.directory().agent().resolve("probe"),

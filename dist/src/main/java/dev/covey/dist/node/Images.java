@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.instance.EngineException;
-import dev.covey.agent.instance.ImageSupply;
+import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.ImageFetcher;
 import dev.covey.dist.contact.ImageContents;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any
  * thread.
  */
-final class Images implements ImageSupply {
+final class Images implements ImageFetcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Images.class);
 
@@ -64,14 +64,14 @@ final class Images implements ImageSupply {
     }
 
     @Override
-    public Optional<Path> get(String digest, long bytes) throws EngineException {
+    public Optional<Path> get(String digest, long bytes) throws ContainerException {
         Optional<Path> here = blobs.find(digest);
         if (here.isPresent()) {
             return here;
         }
         String failure = failures.remove(digest);
         if (failure != null) {
-            throw new EngineException("Cannot download its image: " + failure + ".");
+            throw new ContainerException("Cannot download its image: " + failure + ".");
         }
         if (fetching.add(digest)) {
             tasks.execute(() -> fetch(digest, bytes));
@@ -133,7 +133,7 @@ final class Images implements ImageSupply {
                 if (image.whole()) {
                     Optional<Path> _ = get(image.digest(), image.bytes());
                 }
-            } catch (EngineException e) {
+            } catch (ContainerException e) {
                 LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
             }
         }

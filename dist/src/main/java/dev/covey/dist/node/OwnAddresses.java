@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.host.LentAddress;
-import dev.covey.agent.host.Neighbours;
+import dev.covey.agent.host.LeasedAddress;
+import dev.covey.agent.host.ArpClient;
 import dev.covey.master.address.HostAddresses;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
@@ -35,7 +35,7 @@ record OwnAddresses(String listen) implements HostAddresses {
                             "--listen of each master",
                             "0.0.0.0, so that it serves the virtual IP, too",
                             listen);
-                    Optional<Neighbours> neighbours = Neighbours.of(place(ip));
+                    Optional<ArpClient> neighbours = ArpClient.of(place(ip));
                     Optional<String> owner =
                             neighbours.isEmpty()
                                     ? Optional.empty()
@@ -48,7 +48,7 @@ record OwnAddresses(String listen) implements HostAddresses {
 
     @Override
     public void hold(VirtualIp ip, Duration lifetime) {
-        run(ip, () -> lent(ip).lend(lifetime));
+        run(ip, () -> lent(ip).assign(lifetime));
     }
 
     @Override
@@ -56,7 +56,7 @@ record OwnAddresses(String listen) implements HostAddresses {
         run(
                 ip,
                 () -> {
-                    Optional<Neighbours> neighbours = Neighbours.of(place(ip));
+                    Optional<ArpClient> neighbours = ArpClient.of(place(ip));
                     if (neighbours.isPresent()) {
                         neighbours.get().announce(address(ip));
                     }
@@ -65,11 +65,11 @@ record OwnAddresses(String listen) implements HostAddresses {
 
     @Override
     public void release(VirtualIp ip) {
-        run(ip, () -> lent(ip).takeBack());
+        run(ip, () -> lent(ip).release());
     }
 
-    private static LentAddress lent(VirtualIp ip) throws IOException {
-        return new LentAddress(address(ip), place(ip).getIndex());
+    private static LeasedAddress lent(VirtualIp ip) throws IOException {
+        return new LeasedAddress(address(ip), place(ip).getIndex());
     }
 
     private static Inet4Address address(VirtualIp ip) {

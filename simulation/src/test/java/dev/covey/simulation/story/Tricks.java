@@ -1,8 +1,8 @@
 package dev.covey.simulation.story;
 
-import dev.covey.agent.desired.Desired;
-import dev.covey.agent.desired.DesiredLog;
-import dev.covey.agent.time.ClusterTime;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.model.Epoch;
 import dev.covey.model.Kind;
 import dev.covey.simulation.Machine;
@@ -126,10 +126,10 @@ final class Tricks {
     private static void remember(Machine machine, String text) {
         String[] parts = text.split("\\.", -1);
         Epoch epoch = new Epoch(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
-        Desired desired = new Desired();
-        try (DesiredLog log = new DesiredLog(machine.disk().log("desired"), desired)) {
-            boolean _ = desired.obey(epoch);
-            ClusterTime.Mark mark = log.time().orElseThrow();
+        DesiredState desired = new DesiredState();
+        try (DesiredStateLog log = new DesiredStateLog(machine.disk().log("desired"), desired)) {
+            boolean _ = desired.acceptEpoch(epoch);
+            ClusterTimeEstimate.Mark mark = log.time().orElseThrow();
             log.save(desired.drain().orElseThrow(), mark);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,27 +1,27 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.balancer.Balancing;
-import dev.covey.agent.desired.Desired;
-import dev.covey.agent.desired.DesiredLog;
-import dev.covey.agent.disk.Records;
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.host.ControlGroups;
-import dev.covey.agent.host.Vitals;
-import dev.covey.agent.instance.Disks;
-import dev.covey.agent.instance.Gauge;
-import dev.covey.agent.instance.Keeper;
-import dev.covey.agent.instance.Restarts;
-import dev.covey.agent.leash.Permits;
-import dev.covey.agent.meter.Journal;
-import dev.covey.agent.meter.Live;
-import dev.covey.agent.meter.Meter;
-import dev.covey.agent.report.Report;
-import dev.covey.agent.session.Errands;
-import dev.covey.agent.session.MasterBook;
-import dev.covey.agent.session.Office;
-import dev.covey.agent.session.Session;
-import dev.covey.agent.session.Talk;
-import dev.covey.agent.time.ClusterTime;
-import dev.covey.agent.worker.Worker;
+import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.ContainerReconciler;
+import dev.covey.agent.instance.RestartRequests;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.meter.HeartbeatMetrics;
+import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.NodeRequestListener;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.session.RoleAssignmentListener;
+import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.worker.VpnReconciler;
 import dev.covey.master.reign.Drive;
 import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
@@ -52,18 +52,18 @@ public final class Agent {
     private final NodeProcess process;
     private final Runnable end;
     private final Chronicle chronicle;
-    private final Session session;
-    private final Desired desired = new Desired();
+    private final MasterConnector connector;
+    private final DesiredState desired = new DesiredState();
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> told = new HashSet<>();
-    private Optional<Meter> meter = Optional.empty();
-    private Session.Standing before = new Session.Standing(false, "", UNDIALLED);
+    private Optional<TrafficMeter> meter = Optional.empty();
+    private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
     /**
      * Starts an agent.
      *
      * @param roles beside a master it knows its own door; only as a worker it drives the core
-     * @param office is told what the active master wants this node to be
+     * @param listener is told what the active master wants this node to be
      * @param end called when the cluster has removed this node
      */
     public Agent(
@@ -72,77 +72,77 @@ public final class Agent {
             MasterDialer dialer,
             Chronicle chronicle,
             Set<NodeRole> roles,
-            Office office,
+            RoleAssignmentListener listener,
             Runnable end) {
         this.body = body;
         this.process = process;
         this.end = end;
         this.chronicle = chronicle;
-        ClusterTime time = new ClusterTime(body.clock());
-        Report report = new Report();
-        Journal journal = open(Journal::new, "journal");
-        Live live = new Live();
-        Permits permits = new Permits(body.clock()::nanos, body.dock());
-        Talk.Parts parts =
-                new Talk.Parts(
-                        new Talk.Self(
+        ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
+        StatusReporter report = new StatusReporter();
+        UsageJournal journal = open(UsageJournal::new, "journal");
+        HeartbeatMetrics metrics = new HeartbeatMetrics();
+        SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.dock());
+        MasterSessionHandler.Dependencies dependencies =
+                new MasterSessionHandler.Dependencies(
+                        new MasterSessionHandler.AgentInfo(
                                 "0.1.0",
                                 body.ids().id(),
                                 List::of,
-                                live::metrics,
+                                metrics::metrics,
                                 body.clock(),
                                 body.ids()),
                         desired,
                         report,
                         journal,
                         body.papers(),
-                        office,
-                        Errands.NONE,
+                        listener,
+                        NodeRequestListener.NONE,
                         time,
-                        permits,
+                        leases,
                         Optional.empty());
-        this.session = new Session(dialer, book(roles.contains(NodeRole.MASTER)), parts, this::removed);
-        DesiredLog log = open(place -> new DesiredLog(place, desired), "desired");
-        Drive.Driven talking = process.start("session", watched(session));
-        session.onWork(talking::wake);
+        this.connector = new MasterConnector(dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
+        DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
+        Drive.Driven talking = process.start("session", watched(connector));
+        connector.onWork(talking::wake);
         report.onChange(talking::wake);
         if (roles.contains(NodeRole.WORKER)) {
-            Worker works = new Worker(desired, log, body.core(), time, report);
+            VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
             Drive.Driven working = process.start("worker", works);
             desired.onChange(working::wake);
-            Drive.Driven keeping = process.start("instances", keeper(permits, report));
+            Drive.Driven keeping = process.start("instances", keeper(leases, report));
             desired.onChange(keeping::wake);
-            permits.onChange(talking::wake, keeping::wake);
+            leases.onChange(talking::wake, keeping::wake);
             Drive.Driven leading =
-                    process.start("balancers", new Balancing(desired, body.porter(), report));
+                    process.start("balancers", new LoadBalancerReconciler(desired, body.porter(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            Meter reading = new Meter(body.core(), journal, live, _ -> Vitals.NONE, report);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);
         }
     }
 
-    private Keeper keeper(Permits permits, Report report) {
-        return new Keeper(
+    private ContainerReconciler keeper(SingletonLeases leases, StatusReporter report) {
+        return new ContainerReconciler(
                 desired,
-                new Keeper.Ports(
+                new ContainerReconciler.Ports(
                         body.dock(),
                         body.dock(),
                         () -> Dock.CAPACITY,
-                        () -> session.standing().live(),
-                        new Restarts(),
-                        permits,
-                        new Gauge(new ControlGroups(Path.of("/nowhere")), body.clock()),
-                        new Disks(desired, body.dock())),
+                        () -> connector.status().live(),
+                        new RestartRequests(),
+                        leases,
+                        new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
+                        new DiskQuotaEnforcer(desired, body.dock())),
                 report,
                 body.disk().shelf("instances"));
     }
 
     @FunctionalInterface
     private interface Opening<T> {
-        T open(Records.Place place) throws IOException;
+        T open(AppendOnlyLog.Opener opener) throws IOException;
     }
 
     private <T> T open(Opening<T> opening, String name) {
@@ -153,13 +153,13 @@ public final class Agent {
         }
     }
 
-    private MasterBook book(boolean master) {
-        Optional<MasterBook.Own> own =
+    private MasterAddressBook book(boolean master) {
+        Optional<MasterAddressBook.LocalMaster> own =
                 master
                         ? Optional.of(
-                                new MasterBook.Own(body.machine(), new HostPort("127.0.0.1", 8444)))
+                                new MasterAddressBook.LocalMaster(body.machine(), new HostPort("127.0.0.1", 8444)))
                         : Optional.empty();
-        return new MasterBook(body.disk().shelf("masters"), body.papers(), own);
+        return new MasterAddressBook(body.disk().shelf("masters"), body.papers(), own);
     }
 
     private StepLoop.Step watched(StepLoop.Step step) {
@@ -180,7 +180,7 @@ public final class Agent {
         if (obeyed.isEmpty() || !obeyed.getLast().equals(epoch)) {
             obeyed.add(epoch);
         }
-        Session.Standing now = session.standing();
+        MasterConnector.ConnectionStatus now = connector.status();
         if (now.equals(before)) {
             return;
         }
@@ -205,8 +205,8 @@ public final class Agent {
     }
 
     /** How its session stands. */
-    public Session.Standing standing() {
-        return session.standing();
+    public MasterConnector.ConnectionStatus standing() {
+        return connector.status();
     }
 
     /** The epochs that it obeyed, in order. */

@@ -1,9 +1,9 @@
 package dev.covey.simulation.worker;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading;
-import dev.covey.agent.driver.Reading.Bytes;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading;
+import dev.covey.agent.driver.TrafficReading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.Kind;
 import dev.covey.simulation.chronicle.Chronicle;
@@ -40,7 +40,7 @@ public final class Core implements VpnDriver {
     private boolean running;
     private boolean missing;
 
-    private record Gate(Inbound inbound, Map<Long, String> users) {}
+    private record Gate(InboundConfig inbound, Map<Long, String> users) {}
 
     /** The core of a machine, which is not running yet. */
     public Core(String machine, Chronicle chronicle, Names names) {
@@ -133,12 +133,12 @@ public final class Core implements VpnDriver {
     }
 
     @Override
-    public Optional<String> refuses(Inbound inbound) {
+    public Optional<String> unsupportedReason(InboundConfig inbound) {
         return Optional.empty();
     }
 
     @Override
-    public String ensure() throws DriverException {
+    public String ensureRunning() throws DriverException {
         if (missing) {
             throw new DriverException(GONE);
         }
@@ -160,12 +160,12 @@ public final class Core implements VpnDriver {
         gates.forEach(
                 (id, gate) ->
                         served.put(
-                                id, new Served(gate.inbound().shape(), Map.copyOf(gate.users()))));
+                                id, new Served(gate.inbound().fingerprint(), Map.copyOf(gate.users()))));
         return served;
     }
 
     @Override
-    public void open(Inbound inbound, Map<Long, String> users) throws DriverException {
+    public void open(InboundConfig inbound, Map<Long, String> users) throws DriverException {
         if (takenPorts.contains(inbound.port())) {
             say("cannot open " + in(inbound.id()) + ": port " + inbound.port() + " is taken");
             throw new DriverException("Port " + inbound.port() + " is taken.");
@@ -182,13 +182,13 @@ public final class Core implements VpnDriver {
     }
 
     @Override
-    public void admit(String inbound, Map<Long, String> users) throws DriverException {
+    public void addUsers(String inbound, Map<Long, String> users) throws DriverException {
         say("lets " + people(users.keySet()) + " in at " + in(inbound));
         gate(inbound).users().putAll(users);
     }
 
     @Override
-    public void expel(String inbound, Collection<Long> users) throws DriverException {
+    public void removeUsers(String inbound, Collection<Long> users) throws DriverException {
         say("cuts " + people(users) + " off at " + in(inbound));
         gate(inbound).users().keySet().removeAll(users);
     }
@@ -202,14 +202,14 @@ public final class Core implements VpnDriver {
     }
 
     @Override
-    public Optional<Reading> read() {
+    public Optional<TrafficReading> read() {
         if (!running) {
             return Optional.empty();
         }
         unread.clear();
-        Map<String, Reading.Load> loads = new HashMap<>();
-        gates.keySet().forEach(id -> loads.put(id, new Reading.Load(0, Set.of())));
-        return Optional.of(new Reading(identity(), Map.copyOf(counters), loads));
+        Map<String, TrafficReading.Load> loads = new HashMap<>();
+        gates.keySet().forEach(id -> loads.put(id, new TrafficReading.Load(0, Set.of())));
+        return Optional.of(new TrafficReading(identity(), Map.copyOf(counters), loads));
     }
 
     @Override
@@ -223,8 +223,8 @@ public final class Core implements VpnDriver {
     }
 
     @Override
-    public void stop(VpnDriver.Core what) {
-        if (what == VpnDriver.Core.ENDS) {
+    public void stop(VpnDriver.StopMode what) {
+        if (what == VpnDriver.StopMode.ENDS) {
             die();
         }
     }

@@ -1,7 +1,7 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.disk.Records;
-import dev.covey.agent.session.MasterBook;
+import dev.covey.agent.disk.AppendOnlyLog;
+import dev.covey.agent.session.MasterAddressBook;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,21 +14,21 @@ public final class Disk {
 
     private final Map<String, Content> logs = new HashMap<>();
     private final Map<String, String> texts = new HashMap<>();
-    private final Map<String, List<Records.Entry>> kept = new HashMap<>();
+    private final Map<String, List<AppendOnlyLog.Entry>> kept = new HashMap<>();
     private final Map<String, String> keptTexts = new HashMap<>();
 
     private static final class Content {
-        final List<Records.Entry> written;
+        final List<AppendOnlyLog.Entry> written;
         int forced;
 
-        Content(List<Records.Entry> entries) {
+        Content(List<AppendOnlyLog.Entry> entries) {
             written = new ArrayList<>(entries);
             forced = entries.size();
         }
     }
 
     /** Where a log is. */
-    public Records.Place log(String name) {
+    public AppendOnlyLog.Opener log(String name) {
         return replay -> {
             Content content = logs.computeIfAbsent(name, _ -> new Content(List.of()));
             content.written.forEach(replay);
@@ -37,8 +37,8 @@ public final class Disk {
     }
 
     /** Where a text is. */
-    public MasterBook.Shelf shelf(String name) {
-        return new MasterBook.Shelf() {
+    public MasterAddressBook.TextStorage shelf(String name) {
+        return new MasterAddressBook.TextStorage() {
             @Override
             public Optional<String> read() {
                 return Optional.ofNullable(texts.get(name));
@@ -72,7 +72,7 @@ public final class Disk {
         logs.values().forEach(c -> c.written.subList(c.forced, c.written.size()).clear());
     }
 
-    private final class Log implements Records {
+    private final class Log implements AppendOnlyLog {
         private final String name;
         private final Content content;
 
@@ -102,7 +102,7 @@ public final class Disk {
         }
 
         @Override
-        public Records rewrite(Iterable<Entry> entries) {
+        public AppendOnlyLog rewrite(Iterable<Entry> entries) {
             Content next = new Content(List.of());
             Consumer<Entry> add = next.written::add;
             entries.forEach(add);

@@ -1,8 +1,8 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.instance.Engine;
-import dev.covey.agent.instance.ImageSupply;
-import dev.covey.agent.leash.Leash;
+import dev.covey.agent.instance.ContainerEngine;
+import dev.covey.agent.instance.ImageFetcher;
+import dev.covey.agent.watchdog.SingletonWatchdog;
 import dev.covey.model.Kind;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.chronicle.Chronicle;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends
  * singletons as late as it may. For one thread.
  */
-public final class Dock implements Engine, ImageSupply, Leash {
+public final class Dock implements ContainerEngine, ImageFetcher, SingletonWatchdog {
 
     /** What every machine has. */
     public static final Capacity CAPACITY =
@@ -142,31 +142,31 @@ public final class Dock implements Engine, ImageSupply, Leash {
     }
 
     @Override
-    public boolean isThere() {
+    public boolean isAvailable() {
         return true;
     }
 
     @Override
-    public Map<String, Long> permitted() {
+    public Map<String, Long> leaseDeadlines() {
         return Map.copyOf(until);
     }
 
     @Override
-    public void permit(Map<String, Long> now) {
+    public void updateLeases(Map<String, Long> now) {
         until.clear();
         until.putAll(now);
         judge();
     }
 
     @Override
-    public void tie(String instance, String container) {
+    public void watch(String instance, String container) {
         if (tied.add(instance)) {
             judge();
         }
     }
 
     @Override
-    public void holdOnly(Set<String> instances) {
+    public void watchOnly(Set<String> instances) {
         tied.retainAll(instances);
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.simulation.worker;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.session.Certificates;
-import dev.covey.agent.session.MasterBook;
+import dev.covey.agent.session.AgentCertificates;
+import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Held;
@@ -19,20 +19,20 @@ import java.util.Optional;
  * Certificates without cryptography: the authority's signature is a digest, and a certificate is
  * the moment at which it expires.
  */
-public final class Papers implements Certificates {
+public final class Papers implements AgentCertificates {
 
     /** Shorter than in earnest, so that a story is soon longer. */
     private static final Duration LIFE = Duration.ofHours(1);
 
     private final NodeClock clock;
-    private final MasterBook.Shelf shelf;
+    private final MasterAddressBook.TextStorage storage;
     private Instant expiry;
 
     /** The certificate on a shelf; a machine begins with one that was issued at the beginning. */
-    public Papers(NodeClock clock, MasterBook.Shelf shelf) {
+    public Papers(NodeClock clock, MasterAddressBook.TextStorage storage) {
         this.clock = clock;
-        this.shelf = shelf;
-        this.expiry = shelf.read().map(Instant::parse).orElse(NodeClock.BEGINNING.plus(LIFE));
+        this.storage = storage;
+        this.expiry = storage.read().map(Instant::parse).orElse(NodeClock.BEGINNING.plus(LIFE));
     }
 
     /** A certificate from now on, as the active master issues it. */
@@ -78,11 +78,11 @@ public final class Papers implements Certificates {
     public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
         String text = new String(chain.getFirst(), StandardCharsets.UTF_8);
         expiry = Instant.parse(text);
-        shelf.write(text);
+        storage.write(text);
     }
 
     @Override
-    public void told(List<byte[]> authorities, String replacedKey) {}
+    public void updateTrust(List<byte[]> authorities, String replacedKey) {}
 
     @Override
     public Held held() {

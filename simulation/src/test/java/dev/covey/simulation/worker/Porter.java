@@ -1,6 +1,6 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.balancer.Proxy;
+import dev.covey.agent.balancer.LoadBalancerDriver;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberLoad;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * The load balancers of one machine, which go on whatever becomes of the agent. They see at once
  * which instances run. For one thread.
  */
-public final class Porter implements Proxy {
+public final class Porter implements LoadBalancerDriver {
 
     private final Turnout turnout;
     private final Map<String, BalancerItem> balancers = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class Porter implements Proxy {
     }
 
     @Override
-    public boolean isThere() {
+    public boolean isAvailable() {
         return true;
     }
 

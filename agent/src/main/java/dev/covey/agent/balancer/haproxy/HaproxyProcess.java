@@ -1,7 +1,7 @@
 package dev.covey.agent.balancer.haproxy;
 
-import dev.covey.agent.balancer.ProxyException;
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.balancer.LoadBalancerException;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -33,19 +33,19 @@ final class HaproxyProcess {
     private final Path directory;
     private final Path certificates;
     private final Clock clock;
-    private final Daemon daemon;
-    private final RuntimeApi api;
+    private final ManagedDaemon daemon;
+    private final HaproxyRuntimeApi api;
 
     HaproxyProcess(Path program, Path directory, Clock clock) {
         this.program = program;
         this.directory = directory.toAbsolutePath();
         this.certificates = this.directory.resolve("certificates");
         this.clock = clock;
-        this.daemon = new Daemon("haproxy", directory);
-        this.api = new RuntimeApi(daemon.runDirectory().resolve("api"));
+        this.daemon = new ManagedDaemon("haproxy", directory);
+        this.api = new HaproxyRuntimeApi(daemon.runDirectory().resolve("api"));
     }
 
-    RuntimeApi api() {
+    HaproxyRuntimeApi api() {
         return api;
     }
 
@@ -53,7 +53,7 @@ final class HaproxyProcess {
     String fingerprint(BalancerItem balancer) {
         StringBuilder all =
                 new StringBuilder(
-                        Configuration.text(balancer, List.of(), api.socket(), certificates));
+                        HaproxyConfig.text(balancer, List.of(), api.socket(), certificates));
         balancer.getCertificatesList().forEach(each -> all.append(each.getChain()));
         return Sha256Digests.hex(all.toString());
     }
@@ -75,8 +75,8 @@ final class HaproxyProcess {
      *
      * @param healthy servers that get requests at once
      */
-    void start(BalancerItem balancer, List<RuntimeApi.Server> healthy)
-            throws IOException, ProxyException {
+    void start(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy)
+            throws IOException, LoadBalancerException {
         stopLegacyProcess();
         List<String> arguments =
                 new ArrayList<>(List.of("-db", "-f", write(balancer, healthy).toString()));
@@ -94,7 +94,7 @@ final class HaproxyProcess {
         while (!hasTakenOver(previous)) {
             if (!started.isAlive() || clock.since(since).compareTo(START_TIMEOUT) > 0) {
                 started.destroyForcibly();
-                throw new ProxyException("HAProxy does not start. " + startFailure());
+                throw new LoadBalancerException("HAProxy does not start. " + startFailure());
             }
             TaskRunner.pause(START_POLL);
         }
@@ -136,15 +136,15 @@ final class HaproxyProcess {
     /** Stops an unconfined process that a killed agent of an earlier version left behind. */
     private void stopLegacyProcess() throws IOException {
         Path socket = directory.resolve("socket");
-        new RuntimeApi(socket).process().ifPresent(ProcessHandle::destroy);
+        new HaproxyRuntimeApi(socket).process().ifPresent(ProcessHandle::destroy);
         Files.deleteIfExists(socket);
     }
 
-    private Path write(BalancerItem balancer, List<RuntimeApi.Server> healthy) throws IOException {
+    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) throws IOException {
         SecretFile.ensurePrivateDirectory(directory);
         writeCertificates(balancer);
         String text =
-                Configuration.text(balancer, healthy, api.socket(), certificates)
+                HaproxyConfig.text(balancer, healthy, api.socket(), certificates)
                         + "global\n    description "
                         + fingerprint(balancer)
                         + "\n";

@@ -2,7 +2,7 @@ package dev.covey.agent.driver.xray;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.driver.xray.v1.Core;
 import dev.covey.agent.driver.xray.v1.TypedMessage;
 import dev.covey.model.json.Json;
@@ -39,7 +39,7 @@ final class ConfigCompiler {
         this.listen = Files.exists(Path.of("/proc/net/if_inet6")) ? "::" : "0.0.0.0";
     }
 
-    Core.InboundHandlerConfig inbound(Inbound inbound, MasqueradeRelay relay)
+    Core.InboundHandlerConfig inbound(InboundConfig inbound, MasqueradeRelay relay)
             throws DriverException {
         return listener(tree(inbound, relay));
     }
@@ -100,7 +100,7 @@ final class ConfigCompiler {
         return compiled;
     }
 
-    private Map<String, Object> tree(Inbound inbound, MasqueradeRelay relay) {
+    private Map<String, Object> tree(InboundConfig inbound, MasqueradeRelay relay) {
         return Map.of(
                 "tag", CoreTag.of(inbound).toString(),
                 "listen", listen,
@@ -126,7 +126,7 @@ final class ConfigCompiler {
                                 true));
     }
 
-    private static Map<String, Object> reality(Inbound inbound, MasqueradeRelay relay) {
+    private static Map<String, Object> reality(InboundConfig inbound, MasqueradeRelay relay) {
         return Map.of(
                 "target",
                 relay.address(),

@@ -52,8 +52,8 @@ final class CoreApi implements AutoCloseable {
 
     private static final String FLOW = "xtls-rprx-vision";
     private static final long SECONDS = 10;
-    private static final int MOST_BYTES = 256 << 20;
-    private static final int MOST_AT_ONCE = 20_000;
+    private static final int MAX_BYTES = 256 << 20;
+    private static final int MAX_AT_ONCE = 20_000;
 
     private final ManagedChannel channel;
 
@@ -67,11 +67,11 @@ final class CoreApi implements AutoCloseable {
                         // gRPC sets it on every channel, but a local socket does not have it.
                         .withOption(ChannelOption.SO_KEEPALIVE, null)
                         .usePlaintext()
-                        .maxInboundMessageSize(MOST_BYTES)
+                        .maxInboundMessageSize(MAX_BYTES)
                         .build();
     }
 
-    boolean answers() {
+    boolean isReady() {
         try {
             ListInboundsRequest request =
                     ListInboundsRequest.newBuilder().setIsOnlyTags(true).build();
@@ -112,7 +112,7 @@ final class CoreApi implements AutoCloseable {
     void addInbound(Core.InboundHandlerConfig inbound, Map<Long, String> users)
             throws DriverException {
         List<Map.Entry<Long, String>> all = List.copyOf(users.entrySet());
-        int first = Math.min(all.size(), MOST_AT_ONCE);
+        int first = Math.min(all.size(), MAX_AT_ONCE);
         VlessInbound.Config.Builder clients = VlessInbound.Config.newBuilder();
         all.subList(0, first).forEach(e -> clients.addClients(user(e.getKey(), e.getValue())));
         // Protobuf merges concatenated messages, so the users can simply be appended.
@@ -142,7 +142,7 @@ final class CoreApi implements AutoCloseable {
     }
 
     void addUsers(String tag, Map<Long, String> users) throws DriverException {
-        Bulk bulk = new Bulk();
+        BulkUserUpdate bulk = new BulkUserUpdate();
         users.forEach(
                 (number, credential) ->
                         bulk.alter(async(), number, addUser(tag, number, credential)));
@@ -150,7 +150,7 @@ final class CoreApi implements AutoCloseable {
         Set<Long> there = bulk.refusedAs("already exists");
         if (!there.isEmpty()) {
             removeUsers(tag, there);
-            Bulk again = new Bulk();
+            BulkUserUpdate again = new BulkUserUpdate();
             there.forEach(
                     number ->
                             again.alter(
@@ -164,7 +164,7 @@ final class CoreApi implements AutoCloseable {
     }
 
     void removeUsers(String tag, Collection<Long> users) throws DriverException {
-        Bulk bulk = new Bulk();
+        BulkUserUpdate bulk = new BulkUserUpdate();
         users.forEach(number -> bulk.alter(async(), number, removeUser(tag, number)));
         var _ = bulk.refusedAs("not found");
     }

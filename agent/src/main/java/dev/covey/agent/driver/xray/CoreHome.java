@@ -1,11 +1,11 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.runtime.net.SocketDirectory;
 import java.nio.file.Path;
 
 /** Locates the files and sockets in a VPN core's directory. */
-record CoreHome(Path directory, Daemon daemon, SocketDirectory sockets) {
+record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
     // The paths as the core sees them. A full path could exceed the 107 bytes of a socket address.
     static final String API_IN_CORE = "/proc/self/cwd/api.sock";
     static final String EVENTS_IN_CORE = "/proc/self/cwd/../events.sock";
@@ -13,7 +13,7 @@ record CoreHome(Path directory, Daemon daemon, SocketDirectory sockets) {
     static CoreHome in(Path home) {
         Path directory = home.toAbsolutePath();
         return new CoreHome(
-                directory, new Daemon("xray", directory), new SocketDirectory(directory));
+                directory, new ManagedDaemon("xray", directory), new SocketDirectory(directory));
     }
 
     Path config() {

@@ -120,7 +120,7 @@ final class CoreProcess {
     }
 
     /** Returns the last line of the core's log. */
-    String lastWords() {
+    String lastLogLine() {
         try {
             List<String> lines = Files.readAllLines(home.daemon().log(), StandardCharsets.UTF_8);
             String clean =

@@ -1,7 +1,7 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.EgressPolicy;
 import dev.covey.model.HostPort;
@@ -21,7 +21,7 @@ final class CoreRouter {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
     private final IdGenerator ids;
-    private final Map<String, Inbound> inbounds = new TreeMap<>();
+    private final Map<String, InboundConfig> inbounds = new TreeMap<>();
     private List<Map<String, Object>> applied = List.of();
 
     CoreRouter(ConfigCompiler compiler, EgressFilter filter, IdGenerator ids) {
@@ -36,14 +36,14 @@ final class CoreRouter {
     }
 
     /** Routes for exactly these inbounds, whether they are open yet or not. */
-    void route(CoreApi api, Collection<Inbound> wanted) throws DriverException {
+    void route(CoreApi api, Collection<InboundConfig> wanted) throws DriverException {
         inbounds.clear();
         wanted.forEach(inbound -> inbounds.put(inbound.id(), inbound));
         apply(api);
     }
 
     /** Routes for an inbound that is about to be opened, and returns the relay to its site. */
-    MasqueradeRelay prepare(CoreApi api, Inbound inbound) throws DriverException {
+    MasqueradeRelay prepare(CoreApi api, InboundConfig inbound) throws DriverException {
         inbounds.put(inbound.id(), inbound);
         MasqueradeRelay relay = relayTo(api, inbound.masquerade());
         apply(api);
@@ -64,8 +64,8 @@ final class CoreRouter {
     /** Brings the core and the kernel up to date; changes nothing if they are. */
     void apply(CoreApi api) throws DriverException {
         Map<String, EgressPolicy> policies = new TreeMap<>();
-        Map<String, Inbound> byTag = new TreeMap<>();
-        for (Inbound inbound : inbounds.values()) {
+        Map<String, InboundConfig> byTag = new TreeMap<>();
+        for (InboundConfig inbound : inbounds.values()) {
             policies.put(inbound.id(), inbound.egress());
             byTag.put(CoreTag.of(inbound).toString(), inbound);
         }

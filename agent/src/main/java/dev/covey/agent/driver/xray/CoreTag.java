@@ -1,6 +1,6 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
  * to know about the inbound. Changed settings give a new tag, so the old and new listeners can
  * briefly overlap.
  *
- * @param shape see {@link Inbound#shape}
+ * @param fingerprint see {@link InboundConfig#fingerprint}
  */
-record CoreTag(String id, int port, String shape) {
+record CoreTag(String id, int port, String fingerprint) {
 
     private static final Pattern FORM = Pattern.compile("covey/([^/]+)/(\\d{1,5})/([0-9a-f]+)");
 
-    static CoreTag of(Inbound inbound) {
-        return new CoreTag(inbound.id(), inbound.port(), inbound.shape());
+    static CoreTag of(InboundConfig inbound) {
+        return new CoreTag(inbound.id(), inbound.port(), inbound.fingerprint());
     }
 
     /** Reads a tag; empty for the core's own inbounds. */
@@ -31,6 +31,6 @@ record CoreTag(String id, int port, String shape) {
 
     @Override
     public String toString() {
-        return "covey/" + id + "/" + port + "/" + shape;
+        return "covey/" + id + "/" + port + "/" + fingerprint;
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.driver.Reading;
-import dev.covey.agent.driver.Reading.Bytes;
+import dev.covey.agent.driver.TrafficReading;
+import dev.covey.agent.driver.TrafficReading.Bytes;
 import dev.covey.agent.driver.xray.v1.Stat;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Converts Xray's raw counters into a {@link Reading}. */
+/** Converts Xray's raw counters into a {@link TrafficReading}. */
 final class CounterReading {
 
     private final Map<Long, Bytes> users = new HashMap<>();
@@ -17,17 +17,17 @@ final class CounterReading {
 
     private CounterReading() {}
 
-    static Reading of(String core, List<Stat> stats, Map<String, Set<Long>> online) {
+    static TrafficReading of(String core, List<Stat> stats, Map<String, Set<Long>> online) {
         CounterReading reading = new CounterReading();
         stats.forEach(reading::add);
-        Map<String, Reading.Load> loads = new HashMap<>();
+        Map<String, TrafficReading.Load> loads = new HashMap<>();
         reading.inbounds.forEach(
                 (id, bytes) ->
                         loads.put(
                                 id,
-                                new Reading.Load(
+                                new TrafficReading.Load(
                                         bytes, Set.copyOf(online.getOrDefault(id, Set.of())))));
-        return new Reading(core, reading.users, loads);
+        return new TrafficReading(core, reading.users, loads);
     }
 
     private void add(Stat stat) {

@@ -1,6 +1,6 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.host.Flow;
+import dev.covey.agent.host.TcpFlow;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -37,18 +37,18 @@ import tools.jackson.databind.JsonNode;
 final class EventSocket implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventSocket.class);
-    private static final int MOST_LINE = 8_192;
-    private static final int MOST_LINES = 64;
-    private static final int MOST_BODY = 65_536;
+    private static final int MAX_LINE = 8_192;
+    private static final int MAX_LINES = 64;
+    private static final int MAX_BODY = 65_536;
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
-    private static final int MOST_CONNECTIONS = 2_048;
+    private static final int MAX_CONNECTIONS = 2_048;
     private static final byte[] SEEN =
             "HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     /** Receives each reported connection, on many threads. */
     @FunctionalInterface
     interface Sink {
-        void opened(Flow flow, Connections.Owner owner);
+        void opened(TcpFlow flow, UserConnections.Owner owner);
     }
 
     private final ServerSocketChannel server;
@@ -61,7 +61,7 @@ final class EventSocket implements AutoCloseable {
         this.sink = sink;
         Files.deleteIfExists(path);
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        server.bind(UnixDomainSocketAddress.of(path), MOST_CONNECTIONS);
+        server.bind(UnixDomainSocketAddress.of(path), MAX_CONNECTIONS);
         // A running core has its own user, who owns the directory.
         Files.setOwner(path, Files.getOwner(path.resolveSibling(".")));
         executor.execute(this::accept);
@@ -79,7 +79,7 @@ final class EventSocket implements AutoCloseable {
         while (server.isOpen()) {
             try {
                 SocketChannel channel = server.accept();
-                if (open.size() >= MOST_CONNECTIONS) {
+                if (open.size() >= MAX_CONNECTIONS) {
                     channel.close();
                 } else {
                     open.add(channel);
@@ -112,7 +112,7 @@ final class EventSocket implements AutoCloseable {
     /** Returns the body of the next request; empty if the connection is closed. */
     private static Optional<byte[]> post(InputStream in) throws IOException {
         int length = 0;
-        for (int lines = 0; lines < MOST_LINES; lines++) {
+        for (int lines = 0; lines < MAX_LINES; lines++) {
             String line = line(in);
             if (line == null) {
                 return Optional.empty();
@@ -129,7 +129,7 @@ final class EventSocket implements AutoCloseable {
     }
 
     private static Optional<byte[]> body(InputStream in, int length) throws IOException {
-        if (length < 0 || length > MOST_BODY) {
+        if (length < 0 || length > MAX_BODY) {
             throw new IOException("a body of " + length + " bytes");
         }
         byte[] body = in.readNBytes(length);
@@ -142,7 +142,7 @@ final class EventSocket implements AutoCloseable {
             if (c < 0) {
                 return null;
             }
-            if (line.length() >= MOST_LINE) {
+            if (line.length() >= MAX_LINE) {
                 throw new IOException("header line too long");
             }
             line.append((char) c);
@@ -156,11 +156,11 @@ final class EventSocket implements AutoCloseable {
             Optional<CoreTag> tag = CoreTag.parse(event.path("inboundTag").asString(""));
             String email = event.path("email").asString("");
             if (tag.isPresent() && email.matches("[0-9]{1,18}")) {
-                Flow flow =
-                        new Flow(
+                TcpFlow flow =
+                        new TcpFlow(
                                 address(event.path("inboundLocal").asString("")),
                                 address(event.path("source").asString("")));
-                sink.opened(flow, new Connections.Owner(Long.parseLong(email), tag.get().id()));
+                sink.opened(flow, new UserConnections.Owner(Long.parseLong(email), tag.get().id()));
             }
         } catch (ProblemException | IOException e) {
             LOG.warn("cannot parse a connection event from the core");

@@ -1,6 +1,6 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.egress.EgressFilter;
 import dev.covey.agent.egress.SpecialNetworks;
 import dev.covey.agent.egress.TrafficClasses;
@@ -26,7 +26,7 @@ final class RoutingRules {
      */
     static List<Map<String, Object>> of(
             Collection<MasqueradeRelay> relays,
-            Map<String, Inbound> inbounds,
+            Map<String, InboundConfig> inbounds,
             EgressFilter filter) {
         RoutingRules all = new RoutingRules();
         relays.forEach(all::relay);
@@ -58,7 +58,7 @@ final class RoutingRules {
         add(Map.of("inboundTag", tag), BaseConfig.outbound(TrafficClasses.HANDSHAKE_ONLY));
     }
 
-    private void classifyForKernel(Map<String, Inbound> inbounds, EgressFilter filter) {
+    private void classifyForKernel(Map<String, InboundConfig> inbounds, EgressFilter filter) {
         inbounds.forEach(
                 (tag, inbound) -> {
                     if (!inbound.egress().allowed().isEmpty()) {
@@ -72,7 +72,7 @@ final class RoutingRules {
     }
 
     /** Follows the order of the kernel filter, for destinations that are given by address. */
-    private void filterInCore(Map<String, Inbound> inbounds, EgressFilter filter) {
+    private void filterInCore(Map<String, InboundConfig> inbounds, EgressFilter filter) {
         addForUsers(Map.of("ip", texts(SpecialNetworks.METADATA)), BaseConfig.BLOCK);
         inbounds.forEach(
                 (tag, inbound) ->

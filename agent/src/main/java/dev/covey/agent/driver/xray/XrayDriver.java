@@ -1,12 +1,12 @@
 package dev.covey.agent.driver.xray;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.egress.EgressFilter;
-import dev.covey.agent.host.Flow;
-import dev.covey.agent.process.Daemon;
+import dev.covey.agent.host.TcpFlow;
+import dev.covey.agent.process.ManagedDaemon;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
@@ -41,7 +41,7 @@ public final class XrayDriver implements VpnDriver {
     private static final long SWEEP_NANOS = Duration.ofSeconds(30).toNanos();
     private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
     private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
-    private static final int MOST_FAILED_READINGS = 20;
+    private static final int MAX_FAILED_READINGS = 20;
 
     private final CoreHome home;
     private final CoreProcess processes;
@@ -51,14 +51,14 @@ public final class XrayDriver implements VpnDriver {
     private final List<TaskRunner.Cancel> timers;
     private final TaskRunner tasks;
     private final Clock clock;
-    private final Supervisor supervisor;
-    private final Connections connections = new Connections();
-    private final Cutter cutter = new Cutter();
-    private final Pursuit pursuit = new Pursuit();
+    private final CoreSupervisor supervisor;
+    private final UserConnections connections = new UserConnections();
+    private final ConnectionKiller killer = new ConnectionKiller();
+    private final RemovedUserMonitor monitor = new RemovedUserMonitor();
 
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
     private final Map<String, Set<Long>> admitted = new HashMap<>();
-    private volatile Optional<String> pursuitWarning = Optional.empty();
+    private volatile Optional<String> strayConnectionWarning = Optional.empty();
     private final AtomicBoolean routingStale = new AtomicBoolean();
     private volatile List<HostAlert> alerts = List.of();
     private volatile Runnable listener = () -> {};
@@ -67,7 +67,7 @@ public final class XrayDriver implements VpnDriver {
     private long sweptAt;
     private int failedReadings;
 
-    /** Creates a driver. The core does not start until {@link #ensure}. */
+    /** Creates a driver. The core does not start until {@link #ensureRunning}. */
     public XrayDriver(XraySettings settings, Clock clock, IdGenerator ids, TaskRunner tasks) {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
@@ -76,7 +76,7 @@ public final class XrayDriver implements VpnDriver {
         this.router = new CoreRouter(compiler, filter, ids);
         this.tasks = tasks;
         this.clock = clock;
-        this.supervisor = new Supervisor(processes, home, tasks, clock);
+        this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
         this.timers =
                 List.of(
                         tasks.every(FILTER_CHECK, this::repairFilter),
@@ -85,7 +85,7 @@ public final class XrayDriver implements VpnDriver {
 
     /** Stops the core that an agent left running in {@code home}, and removes its egress filter. */
     public static void stopCore(Path home) {
-        Daemon daemon = new Daemon("xray", home);
+        ManagedDaemon daemon = new ManagedDaemon("xray", home);
         daemon.stop();
         EgressFilter.removeTable(daemon);
     }
@@ -106,7 +106,7 @@ public final class XrayDriver implements VpnDriver {
     }
 
     @Override
-    public Optional<String> refuses(Inbound inbound) {
+    public Optional<String> unsupportedReason(InboundConfig inbound) {
         return inbound.protocol().equals(PROTOCOL)
                 ? Optional.empty()
                 : Optional.of(
@@ -118,14 +118,14 @@ public final class XrayDriver implements VpnDriver {
     }
 
     @Override
-    public boolean leftBehind() {
+    public boolean mayHaveOrphanedCore() {
         return Files.exists(home.epoch());
     }
 
     @Override
-    public String ensure() throws DriverException {
+    public String ensureRunning() throws DriverException {
         listen();
-        String running = supervisor.ensure().core().epoch();
+        String running = supervisor.ensureRunning().core().epoch();
         if (!running.equals(core)) {
             core = running;
             connections.clear();
@@ -141,7 +141,7 @@ public final class XrayDriver implements VpnDriver {
     }
 
     @Override
-    public void route(Collection<Inbound> inbounds) throws DriverException {
+    public void route(Collection<InboundConfig> inbounds) throws DriverException {
         router.route(api(), inbounds);
     }
 
@@ -158,9 +158,9 @@ public final class XrayDriver implements VpnDriver {
         }
     }
 
-    private void opened(Flow flow, Connections.Owner owner) {
+    private void opened(TcpFlow flow, UserConnections.Owner owner) {
         if (!connections.opened(flow, owner, clock.nanos())) {
-            cutter.cut(flow);
+            killer.kill(flow);
         }
     }
 
@@ -180,13 +180,13 @@ public final class XrayDriver implements VpnDriver {
             tagsOf(tag.id()).add(tag);
             admitted.put(tag.id(), new HashSet<>(users.keySet()));
             // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
-            served.merge(tag.id(), new Served(tag.shape(), users), (_, _) -> new Served("", users));
+            served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
         }
         return served;
     }
 
     @Override
-    public void open(Inbound inbound, Map<Long, String> users) throws DriverException {
+    public void open(InboundConfig inbound, Map<Long, String> users) throws DriverException {
         CoreApi api = api();
         CoreTag tag = CoreTag.of(inbound);
         Set<CoreTag> before = Set.copyOf(tagsOf(inbound.id()));
@@ -195,7 +195,7 @@ public final class XrayDriver implements VpnDriver {
             remove(api, tag);
         }
         connections.admit(inbound.id(), users.keySet());
-        pursuit.give(users.keySet());
+        monitor.unwatch(users.keySet());
         api.addInbound(compiler.inbound(inbound, router.prepare(api, inbound)), users);
         tagsOf(inbound.id()).add(tag);
         admitted.put(inbound.id(), new HashSet<>(users.keySet()));
@@ -242,17 +242,17 @@ public final class XrayDriver implements VpnDriver {
         }
         tags.remove(inbound);
         admitted.remove(inbound);
-        cutter.cut(connections.close(inbound));
+        killer.kill(connections.close(inbound));
         // Nothing listens on the port any more, so the remaining connections belong to this
         // inbound.
-        gone.forEach(tag -> cutter.cut(cutter.on(tag.port())));
+        gone.forEach(tag -> killer.kill(killer.listOnPort(tag.port())));
     }
 
     @Override
-    public void admit(String inbound, Map<Long, String> users) throws DriverException {
+    public void addUsers(String inbound, Map<Long, String> users) throws DriverException {
         CoreApi api = api();
         connections.admit(inbound, users.keySet());
-        pursuit.give(users.keySet());
+        monitor.unwatch(users.keySet());
         for (CoreTag tag : tagsOf(inbound)) {
             api.addUsers(tag.toString(), users);
         }
@@ -260,53 +260,53 @@ public final class XrayDriver implements VpnDriver {
     }
 
     @Override
-    public void expel(String inbound, Collection<Long> users) throws DriverException {
+    public void removeUsers(String inbound, Collection<Long> users) throws DriverException {
         CoreApi api = api();
         for (CoreTag tag : tagsOf(inbound)) {
             api.removeUsers(tag.toString(), users);
         }
         admitted.getOrDefault(inbound, Set.of()).removeAll(users);
         for (Long user : users) {
-            cutter.cut(connections.expel(new Connections.Owner(user, inbound)));
+            killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
         }
-        pursuit.begin(
+        monitor.watch(
                 users.stream()
                         .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
                         .toList());
     }
 
     @Override
-    public Optional<Reading> read() {
+    public Optional<TrafficReading> read() {
         // The exit of an adopted core is not signalled until its new parent reaps it.
         if (supervisor.hasDied()) {
             listener.run();
         }
-        Optional<Supervisor.Link> living = supervisor.living();
+        Optional<CoreSupervisor.CoreHandle> living = supervisor.runningCore();
         return living.isEmpty() ? Optional.empty() : read(living.get());
     }
 
-    private Optional<Reading> read(Supervisor.Link link) {
+    private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
         try {
-            Reading reading =
+            TrafficReading reading =
                     CounterReading.of(
-                            link.core().epoch(), link.api().counters(), connections.users());
+                            handle.core().epoch(), handle.api().counters(), connections.users());
             failedReadings = 0;
-            lookAfter(link, reading);
-            restartIfStale(link);
+            sweepConnections(handle, reading);
+            restartIfStale(handle);
             return Optional.of(reading);
         } catch (DriverException e) {
             LOG.warn("cannot read the core's counters: {}", e.getMessage());
-            if (++failedReadings >= MOST_FAILED_READINGS) {
+            if (++failedReadings >= MAX_FAILED_READINGS) {
                 LOG.error("the core is not responding; killing it");
-                supervisor.kill(link);
+                supervisor.kill(handle);
             }
             return Optional.empty();
         }
     }
 
     /** Runs right after a reading, so that the traffic served without an agent is counted. */
-    private void restartIfStale(Supervisor.Link link) {
-        List<String> stale = link.core().staleSettings();
+    private void restartIfStale(CoreSupervisor.CoreHandle handle) {
+        List<String> stale = handle.core().staleSettings();
         if (stale.isEmpty()) {
             return;
         }
@@ -317,7 +317,7 @@ public final class XrayDriver implements VpnDriver {
         LOG.warn(text);
         alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
         var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
-        supervisor.kill(link);
+        supervisor.kill(handle);
     }
 
     @Override
@@ -325,20 +325,20 @@ public final class XrayDriver implements VpnDriver {
         return alerts;
     }
 
-    private void lookAfter(Supervisor.Link current, Reading reading) {
+    private void sweepConnections(CoreSupervisor.CoreHandle current, TrafficReading reading) {
         long now = clock.nanos();
-        List<Long> growing = pursuit.next(reading);
+        List<Long> growing = monitor.next(reading);
         if (!growing.isEmpty()) {
-            Hunter hunter = new Hunter(current.api(), connections, cutter);
+            StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
 
-            growing.forEach(user -> pursuitWarning = hunter.hunt(user));
+            growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
             listener.run();
         }
         if (now - sweptAt > SWEEP_NANOS) {
             sweptAt = now;
             processes.trimLog();
-            Set<Flow> living = new HashSet<>();
-            connections.ports().forEach(port -> living.addAll(cutter.on(port)));
+            Set<TcpFlow> living = new HashSet<>();
+            connections.ports().forEach(port -> living.addAll(killer.listOnPort(port)));
             connections.keepOnly(living, now);
         }
     }
@@ -347,25 +347,25 @@ public final class XrayDriver implements VpnDriver {
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(filter.warnings());
         supervisor
-                .living()
-                .map(Supervisor.Link::core)
+                .runningCore()
+                .map(CoreSupervisor.CoreHandle::core)
                 .filter(CoreProcess.Running::staleProgram)
                 .ifPresent(
                         old ->
                                 warnings.add(
                                         "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
                                                 .formatted(old.process().pid())));
-        cutter.warning().ifPresent(warnings::add);
-        pursuitWarning.ifPresent(warnings::add);
+        killer.warning().ifPresent(warnings::add);
+        strayConnectionWarning.ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);
         return warnings;
     }
 
     @Override
-    public void stop(Core end) {
+    public void stop(StopMode end) {
         timers.forEach(TaskRunner.Cancel::cancel);
         supervisor.stop(end);
-        if (end == Core.ENDS) {
+        if (end == StopMode.ENDS) {
             filter.remove();
         }
         closeEvents();
@@ -388,8 +388,8 @@ public final class XrayDriver implements VpnDriver {
 
     private CoreApi api() throws DriverException {
         return supervisor
-                .living()
-                .map(Supervisor.Link::api)
+                .runningCore()
+                .map(CoreSupervisor.CoreHandle::api)
                 .orElseThrow(() -> new DriverException("The VPN core is not running."));
     }
 }

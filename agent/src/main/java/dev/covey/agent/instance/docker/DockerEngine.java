@@ -14,12 +14,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
-import dev.covey.agent.instance.Console;
-import dev.covey.agent.instance.Engine;
-import dev.covey.agent.instance.EngineException;
+import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.ContainerEngine;
+import dev.covey.agent.instance.ContainerException;
 import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.network.Names;
-import dev.covey.agent.network.Programs;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It
  * labels containers with the node's id and leaves all others on the machine alone.
  */
-public final class DockerEngine implements Engine, AutoCloseable {
+public final class DockerEngine implements ContainerEngine, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
 
@@ -61,46 +61,46 @@ public final class DockerEngine implements Engine, AutoCloseable {
 
     private final String node;
     private final String repository;
-    private final DockerAccess access;
-    private final Bridges bridges;
+    private final DockerConnection access;
+    private final DockerNetworks networks;
     private final LogArchive logs;
 
     /**
      * Runs the containers of one node.
      *
      * @param socket where Podman listens if it has to be started
-     * @param names by which they know each other
+     * @param files by which they know each other
      * @param logs receives the logs of containers that are deleted
      */
     public DockerEngine(
             String node,
             Path socket,
-            Names names,
+            HostsFiles files,
             LogArchive logs,
             Map<String, String> environment,
             Clock clock) {
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
-        this.bridges = new Bridges(node, names, new Programs(environment.getOrDefault("PATH", "")));
-        this.access = new DockerAccess(new EngineSocket(socket, environment, clock));
+        this.networks = new DockerNetworks(node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
+        this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
     }
 
     @Override
-    public boolean isThere() {
-        return access.isThere();
+    public boolean isAvailable() {
+        return access.isAvailable();
     }
 
     /**
      * Returns the log, command and image operations for these containers, which use {@code tasks}.
      */
-    public Console console(TaskRunner tasks) {
-        return new DockerConsole(access, logs, tasks);
+    public ContainerOperations operations(TaskRunner tasks) {
+        return new DockerOperations(access, logs, tasks);
     }
 
     @Override
-    public Map<String, Container> containers() throws EngineException {
-        return access.ask(
+    public Map<String, Container> containers() throws ContainerException {
+        return access.call(
                 "to list containers",
                 docker -> {
                     Map<String, Container> all = new HashMap<>();
@@ -122,8 +122,8 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public Map<String, Long> written() throws EngineException {
-        return access.ask(
+    public Map<String, Long> written() throws ContainerException {
+        return access.call(
                 "to measure the disk usage of containers",
                 docker -> {
                     Map<String, Long> all = new HashMap<>();
@@ -152,8 +152,8 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public boolean hasImage(String digest) throws EngineException {
-        return access.ask(
+    public boolean hasImage(String digest) throws ContainerException {
+        return access.call(
                 "to look up an image",
                 docker -> {
                     try {
@@ -170,8 +170,8 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public void load(String digest, String layout, Path content) throws EngineException {
-        access.ask(
+    public void load(String digest, String layout, Path content) throws ContainerException {
+        access.call(
                 "to import the image",
                 docker -> {
                     try (InputStream in =
@@ -194,7 +194,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public void create(InstanceItem instance) throws EngineException {
+    public void create(InstanceItem instance) throws ContainerException {
         Ports bindings = new Ports();
         instance.getPortsList()
                 .forEach(
@@ -204,31 +204,31 @@ public final class DockerEngine implements Engine, AutoCloseable {
                                                 Ports.Binding.bindPort(port.getOutside()),
                                                 ExposedPort.tcp(port.getInside()))));
         HostConfig limits = ContainerLimits.of(instance).withPortBindings(bindings);
-        access.ask(
+        access.call(
                 "to create the container",
                 docker -> {
                     var make =
                             docker.createContainerCmd(image(instance.getImage()))
-                                    .withName(DockerAccess.name(instance.getId()))
-                                    .withHostName(Names.host(instance.getName()))
+                                    .withName(DockerConnection.name(instance.getId()))
+                                    .withHostName(HostsFiles.host(instance.getName()))
                                     .withLabels(Map.of(NODE, node, INSTANCE, instance.getId()))
                                     .withEnv(instance.getEnvironmentList())
                                     .withExposedPorts(List.copyOf(bindings.getBindings().keySet()))
                                     .withHostConfig(limits);
                     if (instance.hasNetwork()) {
-                        bridges.enter(docker, instance.getNetwork(), limits);
+                        networks.attach(docker, instance.getNetwork(), limits);
                         make.withIpv4Address(instance.getNetwork().getAddress());
                     }
                     command(docker, instance, make);
                     make.exec();
-                    dress(docker, instance);
+                    copyBootstrapFiles(docker, instance);
                     return null;
                 });
     }
 
     private void command(DockerClient docker, InstanceItem instance, CreateContainerCmd make) {
-        Outfit outfit = new Outfit(instance);
-        if (outfit.hasScript()) {
+        InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
+        if (bootstrapFiles.hasScript()) {
             ContainerConfig own =
                     docker.inspectImageCmd(image(instance.getImage())).exec().getConfig();
             List<String> usual = new ArrayList<>(words(own == null ? null : own.getEntrypoint()));
@@ -236,7 +236,7 @@ public final class DockerEngine implements Engine, AutoCloseable {
                     instance.getCommandCount() > 0
                             ? instance.getCommandList()
                             : words(own == null ? null : own.getCmd()));
-            make.withEntrypoint(outfit.beginning()).withCmd(usual);
+            make.withEntrypoint(bootstrapFiles.entrypoint()).withCmd(usual);
         } else if (instance.getCommandCount() > 0) {
             make.withCmd(instance.getCommandList());
         }
@@ -247,15 +247,15 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     /** Deletes the container if copying fails, so that the next attempt creates it again. */
-    private static void dress(DockerClient docker, InstanceItem instance) throws IOException {
-        Outfit outfit = new Outfit(instance);
-        if (outfit.isEmpty()) {
+    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance) throws IOException {
+        InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
+        if (bootstrapFiles.isEmpty()) {
             return;
         }
-        String name = DockerAccess.name(instance.getId());
+        String name = DockerConnection.name(instance.getId());
         try {
             docker.copyArchiveToContainerCmd(name)
-                    .withTarInputStream(new ByteArrayInputStream(outfit.archive()))
+                    .withTarInputStream(new ByteArrayInputStream(bootstrapFiles.archive()))
                     .withRemotePath("/")
                     .exec();
         } catch (RuntimeException e) {
@@ -265,14 +265,14 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public void start(String instance) throws EngineException {
-        access.ask(
+    public void start(String instance) throws ContainerException {
+        access.call(
                 "to start the container",
                 docker -> {
-                    String name = DockerAccess.name(instance);
+                    String name = DockerConnection.name(instance);
                     try {
                         docker.startContainerCmd(name).exec();
-                        bridges.hold(docker, name);
+                        networks.pinMacAddresses(docker, name);
                     } catch (NotModifiedException e) {
                         return null; // already running
                     }
@@ -281,12 +281,12 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public void stop(String instance) throws EngineException {
-        access.ask(
+    public void stop(String instance) throws ContainerException {
+        access.call(
                 "to stop the container",
                 docker -> {
                     try {
-                        docker.stopContainerCmd(DockerAccess.name(instance))
+                        docker.stopContainerCmd(DockerConnection.name(instance))
                                 .withTimeout(STOPPED_WITHIN_SECONDS)
                                 .exec();
                     } catch (NotModifiedException e) {
@@ -297,27 +297,27 @@ public final class DockerEngine implements Engine, AutoCloseable {
     }
 
     @Override
-    public void remove(String instance) throws EngineException {
-        access.ask(
+    public void remove(String instance) throws ContainerException {
+        access.call(
                 "to delete the container",
                 docker -> {
                     LogCollector.archive(docker, instance, logs);
                     try {
-                        docker.removeContainerCmd(DockerAccess.name(instance))
+                        docker.removeContainerCmd(DockerConnection.name(instance))
                                 .withForce(true)
                                 .withRemoveVolumes(true)
                                 .exec();
                     } catch (NotFoundException e) {
                         return null; // already deleted
                     }
-                    bridges.tidy(docker);
+                    networks.prune(docker);
                     return null;
                 });
     }
 
     @Override
-    public void keepImages(Set<String> digests) throws EngineException {
-        access.ask(
+    public void keepImages(Set<String> digests) throws ContainerException {
+        access.call(
                 "to delete images",
                 docker -> {
                     for (Image each : docker.listImagesCmd().exec()) {

@@ -1,6 +1,6 @@
 package dev.covey.agent.instance.docker;
 
-import dev.covey.agent.instance.EngineException;
+import dev.covey.agent.instance.ContainerException;
 import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -30,10 +30,10 @@ final class EngineSocket {
             List.of(Path.of("/run/podman/podman.sock"), Path.of("/run/docker.sock"));
 
     private static final Duration STARTED_WITHIN = Duration.ofSeconds(15);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /** The service exits after an idle minute, so a killed agent does not leave it behind. */
-    private static final String ENDS_UNUSED = "--time=60";
+    private static final String IDLE_TIMEOUT_FLAG = "--time=60";
 
     /**
      * The settings of Podman's own podman.service. A scope would inherit the agent's private mount
@@ -65,12 +65,12 @@ final class EngineSocket {
     }
 
     /** Returns whether an engine is running or can be started. */
-    boolean isThere() {
+    boolean isAvailable() {
         return found().isPresent() || podman().isPresent();
     }
 
     /** Returns the socket, starting Podman's service if necessary. */
-    URI get() throws EngineException {
+    URI get() throws ContainerException {
         Optional<URI> found = found();
         return found.isPresent() ? found.get() : started();
     }
@@ -93,14 +93,14 @@ final class EngineSocket {
                 .findFirst();
     }
 
-    private URI started() throws EngineException {
+    private URI started() throws ContainerException {
         if (isListening()) {
             return uri(own);
         }
         Path program =
                 podman().orElseThrow(
                                 () ->
-                                        new EngineException(
+                                        new ContainerException(
                                                 "This worker has neither Podman nor Docker. Install"
                                                         + " the podman package."));
         try {
@@ -119,14 +119,14 @@ final class EngineSocket {
                 boolean failed = !running.isAlive() && running.exitValue() != 0;
                 if (failed || clock.since(since).compareTo(STARTED_WITHIN) > 0) {
                     running.destroy();
-                    throw new EngineException(
+                    throw new ContainerException(
                             "The Podman service failed to start. See " + log + " and the journal.");
                 }
-                TaskRunner.pause(LOOK);
+                TaskRunner.pause(POLL_INTERVAL);
             }
             return uri(own);
         } catch (IOException e) {
-            throw new EngineException("The Podman service failed to start: " + e.getMessage(), e);
+            throw new ContainerException("The Podman service failed to start: " + e.getMessage(), e);
         }
     }
 
@@ -148,7 +148,7 @@ final class EngineSocket {
                         podman.toString(),
                         "system",
                         "service",
-                        ENDS_UNUSED,
+                        IDLE_TIMEOUT_FLAG,
                         "unix://" + own);
         if (Files.isDirectory(Path.of("/run/systemd/system")) && DetachedCommand.works(OWN_UNIT)) {
             return Stream.concat(OWN_UNIT.stream(), service.stream()).toList();

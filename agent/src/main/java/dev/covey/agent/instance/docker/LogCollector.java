@@ -19,7 +19,7 @@ final class LogCollector extends ResultCallback.Adapter<Frame> {
     /** Never fails: deleting the container may be what frees a full disk. */
     static void archive(DockerClient docker, String instance, LogArchive archive) {
         try (LogCollector collector = new LogCollector()) {
-            docker.logContainerCmd(DockerAccess.name(instance))
+            docker.logContainerCmd(DockerConnection.name(instance))
                     .withStdOut(true)
                     .withStdErr(true)
                     .withTail(LogArchive.MAX_LINES)

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.agent.balancer.Balancing;
-import dev.covey.agent.desired.Desired;
-import dev.covey.agent.process.Daemon;
-import dev.covey.agent.report.Report;
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.process.ManagedDaemon;
+import dev.covey.agent.report.StatusReporter;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
@@ -50,7 +50,7 @@ final class HaproxyTrafficTest {
                     .setRequestTimeoutSeconds(60);
     private volatile boolean finished;
     private Path directory;
-    private Haproxy haproxy;
+    private HaproxyDriver haproxy;
     private WebMember one;
     private WebMember two;
 
@@ -59,8 +59,8 @@ final class HaproxyTrafficTest {
         directory = temporary;
         one = new WebMember();
         two = new WebMember();
-        haproxy = new Haproxy(directory, System.getenv(), Clock.system());
-        assumeTrue(haproxy.isThere(), "haproxy is not installed");
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
         try (ServerSocket free = new ServerSocket(0)) {
             balancer.setPort(free.getLocalPort()).addMembers(one.item());
         }
@@ -151,14 +151,14 @@ final class HaproxyTrafficTest {
     void aNewAgentAdoptsItEvenIfItsDiskIsEmptyOrBehind() throws Exception {
         awaitMembers();
         Future<String> slow = startSlowRequest();
-        Daemon daemon = new Daemon("haproxy", directory.resolve("b"));
+        ManagedDaemon daemon = new ManagedDaemon("haproxy", directory.resolve("b"));
         until(() -> daemon.processes().size() == 1);
         List<ProcessHandle> before = daemon.processes();
         assertThat(Files.readString(Path.of("/proc/" + before.getFirst().pid() + "/status")))
                 .doesNotContain("Uid:\t0");
 
-        haproxy = new Haproxy(directory, System.getenv(), Clock.system());
-        new Balancing(new Desired(), haproxy, new Report()).step(0);
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        new LoadBalancerReconciler(new DesiredState(), haproxy, new StatusReporter()).step(0);
         haproxy.serve(balancer.clone().clearMembers().build());
         assertThat(serve()).allMatch(MemberStatus::getUp);
         assertThat(daemon.processes()).isEqualTo(before);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading.Bytes;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
@@ -24,19 +24,19 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What becomes of the core itself. */
-final class CoreLifeTest extends CoreLab {
+final class CoreLifeTest extends XrayFixture {
 
     @Test
     void aKilledCoreIsStartedAgainUnderANewName() throws Exception {
-        String first = driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        String first = driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
         ProcessHandle core = core();
         core.destroyForcibly();
         await().atMost(LONG).until(() -> !core.isAlive());
         assertThatThrownBy(() -> driver.open(inbound, Map.of()))
                 .isInstanceOf(DriverException.class);
-        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensure().equals(first));
+        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensureRunning().equals(first));
         assertThat(driver.served()).isEmpty();
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE)) {
@@ -46,28 +46,28 @@ final class CoreLifeTest extends CoreLab {
 
     @Test
     void aCoreOutlivesItsDriverAndIsTakenOverWithItsUsersAndCounters() throws Exception {
-        String core = driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        String core = driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
         // The core does not count 127.0.0.1 among the addresses of its users.
         VpnClient.Profile elsewhere = profile(inbound, ONE).from("127.0.0.9");
         try (VpnClient client = VpnClient.xray(xray, directory, elsewhere);
                 Socket living = client.connect(lab.echo().port())) {
             echo(living, 10_000);
-            driver.stop(VpnDriver.Core.GOES_ON);
+            driver.stop(VpnDriver.StopMode.GOES_ON);
             echo(living, 10_000);
             driver = driver();
-            assertThat(driver.ensure()).isEqualTo(core);
+            assertThat(driver.ensureRunning()).isEqualTo(core);
             assertThat(driver.served())
                     .isEqualTo(
                             Map.of(
                                     "a",
                                     new VpnDriver.Served(
-                                            inbound.shape(), Map.of(1L, ONE, 2L, TWO))));
+                                            inbound.fingerprint(), Map.of(1L, ONE, 2L, TWO))));
             assertThat(counted(1)).isEqualTo(new Bytes(20_000, 20_000));
 
             // This connection was reported to the driver before; it is found by exclusion.
-            driver.expel("a", List.of(1L));
+            driver.removeUsers("a", List.of(1L));
             await().atMost(LONG)
                     .until(
                             () -> {
@@ -79,8 +79,8 @@ final class CoreLifeTest extends CoreLab {
 
     @Test
     void aPortThatIsTakenIsRefusedAndFreeAgainLater() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         try (ServerSocket taken = new ServerSocket(inbound.port())) {
             assertThatThrownBy(() -> driver.open(inbound, Map.of()))
                     .hasMessageContaining("port " + taken.getLocalPort());
@@ -91,27 +91,27 @@ final class CoreLifeTest extends CoreLab {
 
     @Test
     void usersInMillionsOfBytesAreAdmittedAtOnceAndListedAgain() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         Map<Long, String> many = new HashMap<>();
         for (long number = 1; number <= 30_000; number++) {
             many.put(number, "%08x-1111-4111-8111-111111111111".formatted(number));
         }
         driver.open(inbound, many);
         assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.shape(), many)));
-        driver.admit("a", Map.of(1L, ONE));
-        driver.expel("a", List.of(2L, 77_777L));
+                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
+        driver.addUsers("a", Map.of(1L, ONE));
+        driver.removeUsers("a", List.of(2L, 77_777L));
         many.put(1L, ONE);
         many.remove(2L);
         assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.shape(), many)));
+                .isEqualTo(Map.of("a", new VpnDriver.Served(inbound.fingerprint(), many)));
     }
 
     @Test
     void whatLiesOnTheDiskIsForTheOwnerAndHoldsNoSecret() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
         Path home = directory.resolve("core");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
@@ -133,34 +133,34 @@ final class CoreLifeTest extends CoreLab {
                         Clock.system(),
                         IdGenerator.secure(),
                         tasks);
-        assertThatThrownBy(bare::ensure).hasMessageContaining("Install");
+        assertThatThrownBy(bare::ensureRunning).hasMessageContaining("Install");
         assertThat(bare.read()).isEmpty();
-        bare.stop(VpnDriver.Core.ENDS);
+        bare.stop(VpnDriver.StopMode.ENDS);
     }
 
     @Test
     void onlyAChangedStartupSettingRestartsTheCoreAndTheAlertNamesIt() throws Exception {
-        String core = driver.ensure();
+        String core = driver.ensureRunning();
         Path file = directory.resolve("core/config.json");
         ObjectNode config = Json.object();
         List.copyOf(Json.readObject(Files.readAllBytes(file)).properties())
                 .reversed()
                 .forEach(section -> config.set(section.getKey(), section.getValue()));
         restartDriverWith(file, config);
-        assertThat(driver.ensure()).as("other order of keys").isEqualTo(core);
+        assertThat(driver.ensureRunning()).as("other order of keys").isEqualTo(core);
         assertThat(driver.alerts()).isEmpty();
 
         config.remove("policy");
         restartDriverWith(file, config);
         assertThat(driver.alerts()).singleElement().asString().contains("while it runs: policy.");
-        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensure().equals(core));
+        await().atMost(LONG).ignoreExceptions().until(() -> !driver.ensureRunning().equals(core));
     }
 
     private void restartDriverWith(Path file, ObjectNode config) throws Exception {
-        driver.stop(VpnDriver.Core.GOES_ON);
+        driver.stop(VpnDriver.StopMode.GOES_ON);
         Files.writeString(file, config.toString());
         driver = driver();
-        driver.ensure();
+        driver.ensureRunning();
         assertThat(driver.read()).isPresent();
     }
 }

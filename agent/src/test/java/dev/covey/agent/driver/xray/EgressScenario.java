@@ -3,10 +3,10 @@ package dev.covey.agent.driver.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.egress.EgressPolicy;
-import dev.covey.agent.network.Programs;
+import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.TunnelException;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.NodeAddress;
@@ -27,7 +27,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /** What a hostile user tries, through the real core and kernel. {@link EgressTest} starts it. */
-final class EgressScenario extends CoreLab {
+final class EgressScenario extends XrayFixture {
     private static final List<String> PUBLIC = List.of("11.1.1.1", "2a01::1");
     private static final String OWN = "11.0.0.1";
     private static final String NODE = "11.9.9.9";
@@ -83,9 +83,9 @@ final class EgressScenario extends CoreLab {
     }
 
     private void run() throws Exception {
-        Inbound customers = inbound("customers", 443, allowing());
-        Inbound staff = inbound("staff", 444, allowing("0.0.0.0/0", "10.0.0.0/8", "::/0"));
-        String core = driver.ensure();
+        InboundConfig customers = inbound("customers", 443, allowing());
+        InboundConfig staff = inbound("staff", 444, allowing("0.0.0.0/0", "10.0.0.0/8", "::/0"));
+        String core = driver.ensureRunning();
         driver.open(customers, Map.of(1L, ONE));
         driver.open(staff, Map.of(1L, ONE));
         assertThat(driver.warnings()).isEmpty();
@@ -104,12 +104,12 @@ final class EgressScenario extends CoreLab {
         driver.route(List.of(customers, inbound("staff", 444, allowing(NODE))));
         nft("flush ruleset");
         await().atMost(LONG).until(() -> !nft("list tables").isEmpty());
-        driver.stop(VpnDriver.Core.GOES_ON);
+        driver.stop(VpnDriver.StopMode.GOES_ON);
         assertReaches(employee, withNames(List.of("11.1.1.1", "2a01::1", NODE)));
 
         shell("nft flush ruleset && mount --bind /bin/false $(command -v nft)");
         driver = driver();
-        assertThat(driver.ensure()).isEqualTo(core);
+        assertThat(driver.ensureRunning()).isEqualTo(core);
         driver.route(List.of(customers, staff));
         assertThat(driver.warnings()).singleElement().asString().contains("nftables");
         assertThat(reachedByTcp(customer, ALL))
@@ -167,8 +167,8 @@ final class EgressScenario extends CoreLab {
         }
     }
 
-    private Inbound inbound(String id, int port, EgressPolicy policy) {
-        Inbound plain = inbound(id, port);
+    private InboundConfig inbound(String id, int port, EgressPolicy policy) {
+        InboundConfig plain = inbound(id, port);
         List<NodeAddress> nodes =
                 Stream.of(OWN, NODE, name("11.8.8.8"), "10.9.9.9")
                         .map(
@@ -178,7 +178,7 @@ final class EgressScenario extends CoreLab {
                                                 .addPublicPorts(AddressEcho.PUBLIC_PORT)
                                                 .build())
                         .toList();
-        return new Inbound(
+        return new InboundConfig(
                 id,
                 plain.protocol(),
                 port,
@@ -194,7 +194,7 @@ final class EgressScenario extends CoreLab {
     }
 
     private static String shell(String script) throws TunnelException {
-        return new Programs("/bin").must("", "sh", "-c", script);
+        return new HostPrograms("/bin").runOrThrow("", "sh", "-c", script);
     }
 
     private static List<String> withNames(List<String> addresses) {

@@ -6,11 +6,11 @@ import static dev.covey.wire.v1.ProbeOutcome.SITE_DOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.probe.InboundProber;
-import dev.covey.agent.report.Report;
+import dev.covey.agent.report.StatusReporter;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The real probing client against the real core. */
-final class InboundProberTest extends CoreLab {
+final class InboundProberTest extends XrayFixture {
 
-    private final Report report = new Report();
+    private final StatusReporter report = new StatusReporter();
 
     @Test
     void onlyACompleteHandshakeAndRequestPassAndNothingIsCounted() throws Exception {
@@ -57,7 +57,7 @@ final class InboundProberTest extends CoreLab {
                             "wrong-user",
                             FAILED));
         }
-        Reading reading = driver.read().orElseThrow();
+        TrafficReading reading = driver.read().orElseThrow();
         assertThat(reading.users()).isEmpty();
         assertThat(reading.inbounds().values())
                 .singleElement()
@@ -94,16 +94,16 @@ final class InboundProberTest extends CoreLab {
     void aWorkerWithoutAClientAbstainsAndWarns() {
         try (InboundProber prober = prober(directory.resolve("missing"), "probe")) {
             awaitOutcomes(prober, List.of(target(inbound("a", 443))), Map.of());
-            assertThat(report.whole().getWarningsList())
+            assertThat(report.current().getWarningsList())
                     .singleElement()
                     .asString()
                     .contains("probes inbounds");
         }
     }
 
-    private Inbound open() throws Exception {
-        Inbound inbound = inbound("a", RealCore.freePort());
-        driver.ensure();
+    private InboundConfig open() throws Exception {
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
         driver.open(inbound, Map.of(VpnDriver.PROBE_USER, ONE));
         return inbound;
     }
@@ -112,7 +112,7 @@ final class InboundProberTest extends CoreLab {
         return new InboundProber(binary, directory.resolve(home), report, tasks, Clock.system());
     }
 
-    private ProbeTarget target(Inbound inbound) {
+    private ProbeTarget target(InboundConfig inbound) {
         return ProbeTarget.newBuilder()
                 .setInbound(inbound.id())
                 .setHost("127.0.0.1")
@@ -135,7 +135,7 @@ final class InboundProberTest extends CoreLab {
                                     ProbeRequest.newBuilder().addAllTargets(targets).build(),
                                     answer::complete);
                             assertThat(answer.get().getOutcomesMap())
-                                    .as("%s", report.whole())
+                                    .as("%s", report.current())
                                     .isEqualTo(expected);
                         });
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
 /** What strangers get from an inbound. The site accepts any server name, as a CDN does. */
-final class MasqueradeRelayTest extends CoreLab {
+final class MasqueradeRelayTest extends XrayFixture {
     @Test
     void aStrangerSeesOnlyTheConfiguredSiteAndOnlySlowly() throws Exception {
         int port = open().port();
@@ -42,7 +42,7 @@ final class MasqueradeRelayTest extends CoreLab {
 
     @Test
     void aLateHelloAdmitsAUserButNoStranger() throws Exception {
-        Inbound inbound = open();
+        InboundConfig inbound = open();
         assumeTrue(driver.warnings().isEmpty(), "needs the kernel filter");
         try (ServerSocket slowLink = new ServerSocket(0);
                 VpnClient user = client(inbound("a", slowLink.getLocalPort()), ONE)) {
@@ -73,9 +73,9 @@ final class MasqueradeRelayTest extends CoreLab {
         }
     }
 
-    private Inbound open() throws Exception {
-        Inbound inbound = inbound("a", RealCore.freePort());
-        driver.ensure();
+    private InboundConfig open() throws Exception {
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
         driver.open(inbound, Map.of(1L, ONE));
         return inbound;
     }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.agent.driver.Inbound;
+import dev.covey.agent.driver.InboundConfig;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
@@ -35,15 +35,15 @@ final class SharedAddressTest {
     @Test
     void ofTwoMachinesBehindOneAddressOneIsCutAndTheOthersDownloadGoesOn() throws Exception {
         Path xray = RealCore.xray();
-        RealityKeys keys = RealityKeys.make();
+        TestRealityKeys keys = TestRealityKeys.make();
         TaskRunner tasks = new TaskRunner("test");
         XraySettings settings = new XraySettings(xray, directory.resolve("core"));
         VpnDriver driver = new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
-        try (NatLab lab = new NatLab();
+        try (NatFixture lab = new NatFixture();
                 TlsSite site = new TlsSite(directory)) {
             HttpServer source = endless();
-            Inbound inbound =
-                    new Inbound(
+            InboundConfig inbound =
+                    new InboundConfig(
                             "a",
                             "vlessReality",
                             RealCore.freePort(),
@@ -51,28 +51,28 @@ final class SharedAddressTest {
                             false,
                             keys.privateKey(),
                             List.of("ab12"),
-                            CoreLab.allowing(NatLab.SERVER));
-            driver.ensure();
+                            XrayFixture.allowing(NatFixture.SERVER));
+            driver.ensureRunning();
             driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
             Process one = download(lab, "a", xray, profile(inbound, keys, ONE), source);
             Process two = download(lab, "b", xray, profile(inbound, keys, TWO), source);
             assertGrows("a");
             assertGrows("b");
 
-            driver.expel("a", List.of(1L));
+            driver.removeUsers("a", List.of(1L));
             assumeTrue(driver.warnings().isEmpty(), "skipped: " + driver.warnings());
             await().atMost(LONG).until(() -> !one.isAlive());
             assertGrows("b");
             assertThat(two.isAlive()).isTrue();
             source.stop(0);
         } finally {
-            driver.stop(VpnDriver.Core.ENDS);
+            driver.stop(VpnDriver.StopMode.ENDS);
             tasks.close();
         }
     }
 
     private Process download(
-            NatLab lab, String machine, Path xray, VpnClient.Profile profile, HttpServer source)
+            NatFixture lab, String machine, Path xray, VpnClient.Profile profile, HttpServer source)
             throws IOException {
         Path config = directory.resolve(machine + ".json");
         Files.write(config, Json.bytes(VpnClient.xrayConfig(profile, SOCKS)));
@@ -97,7 +97,7 @@ final class SharedAddressTest {
                 "127.0.0.1:" + SOCKS,
                 "-o",
                 directory.resolve(machine).toString(),
-                "http://" + NatLab.SERVER + ":" + source.getAddress().getPort() + "/");
+                "http://" + NatFixture.SERVER + ":" + source.getAddress().getPort() + "/");
     }
 
     private void assertGrows(String machine) throws IOException {
@@ -106,9 +106,9 @@ final class SharedAddressTest {
         await().atMost(LONG).until(() -> Files.exists(file) && Files.size(file) > before + 100_000);
     }
 
-    private static VpnClient.Profile profile(Inbound inbound, RealityKeys keys, String credential) {
+    private static VpnClient.Profile profile(InboundConfig inbound, TestRealityKeys keys, String credential) {
         return new VpnClient.Profile(
-                NatLab.SERVER,
+                NatFixture.SERVER,
                 inbound.port(),
                 inbound.masquerade().host(),
                 credential,

@@ -3,8 +3,8 @@ package dev.covey.agent.driver.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.driver.Inbound;
-import dev.covey.agent.driver.Reading.Bytes;
+import dev.covey.agent.driver.InboundConfig;
+import dev.covey.agent.driver.TrafficReading.Bytes;
 import dev.covey.agent.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import java.net.Socket;
@@ -16,25 +16,25 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
 /** What users see: against the real core, with real clients. */
-final class XrayDriverTest extends CoreLab {
+final class XrayDriverTest extends XrayFixture {
 
     @Test
     void aUserIsLetInCountedToTheByteAndCutOff() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of());
         for (VpnClient each : clients(inbound, ONE)) {
             try (VpnClient client = each) {
                 assertThat(client.works(lab.echo().port())).isFalse();
                 Bytes before = counted(1);
-                driver.admit("a", Map.of(1L, ONE));
+                driver.addUsers("a", Map.of(1L, ONE));
                 try (Socket socket = client.connect(lab.echo().port())) {
                     echo(socket, 3_000_000);
                     Bytes after = counted(1);
                     assertThat(after.up() - before.up()).isEqualTo(3_000_000);
                     assertThat(after.down() - before.down()).isEqualTo(3_000_000);
 
-                    driver.expel("a", List.of(1L));
+                    driver.removeUsers("a", List.of(1L));
                     assertCut(socket);
                 }
                 assertThat(client.works(lab.echo().port())).isFalse();
@@ -45,8 +45,8 @@ final class XrayDriverTest extends CoreLab {
 
     @Test
     void ofTwoUsersBehindOneAddressOnlyTheExpelledOneIsCut() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
         try (VpnClient one = client(inbound, ONE);
                 VpnClient two = client(inbound, TWO);
@@ -54,7 +54,7 @@ final class XrayDriverTest extends CoreLab {
                 Socket spared = two.connect(lab.echo().port())) {
             echo(cut, 1_000);
             echo(spared, 1_000);
-            driver.expel("a", List.of(1L));
+            driver.removeUsers("a", List.of(1L));
             assertCut(cut);
             echo(spared, 100_000);
             assertThat(two.works(lab.echo().port())).isTrue();
@@ -63,8 +63,8 @@ final class XrayDriverTest extends CoreLab {
 
     @Test
     void tlsInsideTheTunnelIsCountedWhileItFlows() throws Exception {
-        driver.ensure();
-        Inbound inbound = inbound("a", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
         try (VpnClient client = client(inbound, ONE);
                 SSLSocket inner =
@@ -73,19 +73,19 @@ final class XrayDriverTest extends CoreLab {
             echo(inner, 500_000);
             await().atMost(LONG).until(() -> counted(1).down() > 1_000_000);
             assertThat(counted(1).up()).isGreaterThan(1_000_000);
-            driver.expel("a", List.of(1L));
+            driver.removeUsers("a", List.of(1L));
             assertCut(inner);
         }
     }
 
     @Test
     void anInboundIsReplacedWhileConnectionsLiveOnAndTheCoreGoesOn() throws Exception {
-        String core = driver.ensure();
+        String core = driver.ensureRunning();
         int port = RealCore.freePort();
-        Inbound before = inbound("a", port);
+        InboundConfig before = inbound("a", port);
         driver.open(before, Map.of(1L, ONE));
-        Inbound after =
-                new Inbound(
+        InboundConfig after =
+                new InboundConfig(
                         "a",
                         before.protocol(),
                         port,
@@ -103,19 +103,19 @@ final class XrayDriverTest extends CoreLab {
             try (VpnClient fresh = client(after, ONE)) {
                 assertThat(fresh.works(lab.echo().port())).isTrue();
             }
-            driver.expel("a", List.of(1L));
+            driver.removeUsers("a", List.of(1L));
             assertCut(living);
         }
-        assertThat(driver.ensure()).isEqualTo(core);
+        assertThat(driver.ensureRunning()).isEqualTo(core);
         assertThat(driver.served())
-                .isEqualTo(Map.of("a", new VpnDriver.Served(after.shape(), Map.of())));
+                .isEqualTo(Map.of("a", new VpnDriver.Served(after.fingerprint(), Map.of())));
     }
 
     @Test
     void closingAnInboundCutsItsConnectionsAndSparesOthers() throws Exception {
-        driver.ensure();
-        Inbound a = inbound("a", RealCore.freePort());
-        Inbound b = inbound("b", RealCore.freePort());
+        driver.ensureRunning();
+        InboundConfig a = inbound("a", RealCore.freePort());
+        InboundConfig b = inbound("b", RealCore.freePort());
         driver.open(a, Map.of(1L, ONE));
         driver.open(b, Map.of(1L, ONE));
         try (VpnClient throughA = client(a, ONE);
@@ -127,17 +127,17 @@ final class XrayDriverTest extends CoreLab {
             driver.close("a");
             assertCut(cut);
             echo(spared, 1_000);
-            driver.expel("b", List.of());
+            driver.removeUsers("b", List.of());
             assertThat(driver.served()).containsOnlyKeys("b");
         }
     }
 
     @Test
     void torrentsAreBlockedWhereTheInboundSaysSo() throws Exception {
-        driver.ensure();
-        Inbound open = inbound("a", RealCore.freePort());
-        Inbound blocking =
-                new Inbound(
+        driver.ensureRunning();
+        InboundConfig open = inbound("a", RealCore.freePort());
+        InboundConfig blocking =
+                new InboundConfig(
                         "b",
                         open.protocol(),
                         RealCore.freePort(),
@@ -174,10 +174,10 @@ final class XrayDriverTest extends CoreLab {
 
     @Test
     void aSiteMayBeNamedByItsAddress() throws Exception {
-        driver.ensure();
-        Inbound named = inbound("a", RealCore.freePort());
-        Inbound inbound =
-                new Inbound(
+        driver.ensureRunning();
+        InboundConfig named = inbound("a", RealCore.freePort());
+        InboundConfig inbound =
+                new InboundConfig(
                         "a",
                         named.protocol(),
                         named.port(),

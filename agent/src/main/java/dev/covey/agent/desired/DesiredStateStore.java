@@ -1,0 +1,23 @@
+package dev.covey.agent.desired;
+
+import dev.covey.agent.time.ClusterTimeEstimate;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Persists the desired state across restarts of the agent. Not thread-safe. */
+public interface DesiredStateStore {
+
+    /**
+     * Returns whether the store was damaged. The loaded state is then valid but may be outdated.
+     */
+    boolean damaged();
+
+    /** Returns the last cluster time that was saved before the store was opened. */
+    Optional<ClusterTimeEstimate.Mark> time();
+
+    /** Saves changes and returns once they are durable. */
+    void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException;
+
+    /** Saves only the cluster time. */
+    void saveTime(ClusterTimeEstimate.Mark now) throws IOException;
+}

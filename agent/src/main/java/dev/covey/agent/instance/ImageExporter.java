@@ -1,0 +1,91 @@
+package dev.covey.agent.instance;
+
+import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.Pull;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * Sends instance snapshots and pulled images to a master. The master needs the digest before the
+ * content, so each image is first written to a temporary file. Thread-safe.
+ *
+ * @param directory holds the temporary files
+ */
+public record ImageExporter(ContainerOperations operations, Path directory) {
+
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    /** Receives an exported image. */
+    interface Output extends ContainerOperations.Output {
+        /** Announces the digest and length of the output that follows. */
+        void content(Content content) throws IOException;
+    }
+
+    /** Writes an image as {@code docker save} does. */
+    @FunctionalInterface
+    private interface Source {
+        void write(OutputStream to) throws ContainerException;
+    }
+
+    /** Sends a snapshot of an instance's disk. */
+    void snapshot(String instance, Output out) throws ContainerException, IOException {
+        send(to -> operations.save(instance, to), out);
+    }
+
+    /** Pulls an image from a registry and sends it. */
+    void pull(Pull what, Output out) throws ContainerException, IOException {
+        send(to -> operations.pull(what, to), out);
+    }
+
+    private void send(Source image, Output out) throws ContainerException, IOException {
+        out.begun();
+        Path file = file();
+        try {
+            out.content(saved(image, file));
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] piece = new byte[CHUNK_BYTES];
+                for (int n = in.readNBytes(piece, 0, CHUNK_BYTES);
+                        n > 0;
+                        n = in.readNBytes(piece, 0, CHUNK_BYTES)) {
+                    out.output(Arrays.copyOf(piece, n));
+                }
+            }
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private Path file() throws ContainerException {
+        try {
+            Files.createDirectories(directory);
+            return Files.createTempFile(directory, "image", ".tar");
+        } catch (IOException e) {
+            throw new ContainerException("Disk error on this worker: " + e.getMessage(), e);
+        }
+    }
+
+    private Content saved(Source image, Path file) throws ContainerException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            try (OutputStream to = new DigestOutputStream(Files.newOutputStream(file), digest)) {
+                image.write(to);
+            }
+            return Content.newBuilder()
+                    .setDigest(HexFormat.of().formatHex(digest.digest()))
+                    .setLength(Files.size(file))
+                    .build();
+        } catch (IOException e) {
+            throw new ContainerException("Disk error on this worker: " + e.getMessage(), e);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,379 @@
+package dev.covey.agent.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.watchdog.FakeWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.model.Epoch;
+import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.time.SingletonTimeouts;
+import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ContainerReconcilerTest {
+
+    /** What Podman would do, as far as the keeper can tell. */
+    private static final class PlayedEngine implements ContainerEngine, ImageFetcher {
+        final Map<String, Container> containers = new HashMap<>();
+        final Set<String> images = new HashSet<>();
+        boolean delivered;
+        String trouble = "";
+        boolean portTaken;
+        int stops;
+        long written;
+
+        boolean runs() {
+            return containers.getOrDefault("a", new Container("c", false, 0)).running();
+        }
+
+        @Override
+        public boolean isAvailable() {
+            return true;
+        }
+
+        @Override
+        public Map<String, Container> containers() throws ContainerException {
+            if (!trouble.isEmpty()) {
+                throw new ContainerException(trouble);
+            }
+            return Map.copyOf(containers);
+        }
+
+        @Override
+        public Map<String, Long> written() {
+            return Map.of("a", written);
+        }
+
+        @Override
+        public boolean hasImage(String digest) {
+            return images.contains(digest);
+        }
+
+        @Override
+        public void load(String digest, String layout, Path content) {
+            images.add(digest);
+        }
+
+        @Override
+        public void create(InstanceItem instance) {
+            containers.put(instance.getId(), new Container("c", false, 0));
+        }
+
+        @Override
+        public void start(String instance) throws ContainerException {
+            if (portTaken) {
+                throw new ContainerException("Address already in use.");
+            }
+            containers.put(instance, new Container("c", true, 0));
+        }
+
+        @Override
+        public void stop(String instance) {
+            stops++;
+            containers.put(instance, new Container("c", false, 0));
+        }
+
+        @Override
+        public void remove(String instance) {
+            containers.remove(instance);
+        }
+
+        @Override
+        public void keepImages(Set<String> digests) {
+            images.retainAll(digests);
+        }
+
+        @Override
+        public Optional<Path> get(String digest, long bytes) {
+            return delivered ? Optional.of(Path.of("x")) : Optional.empty();
+        }
+
+        @Override
+        public void keepOnly(Set<String> digests) {}
+    }
+
+    private final PlayedEngine engine = new PlayedEngine();
+    private final DesiredState desired = new DesiredState();
+    private final StatusReporter report = new StatusReporter();
+    private final RestartRequests restarts = new RestartRequests();
+    private long now;
+    private final FakeWatchdog leash = new FakeWatchdog();
+    private final SingletonLeases leases = new SingletonLeases(() -> now, leash);
+    private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
+    private boolean inTouch = true;
+    private ContainerReconciler reconciler;
+
+    @BeforeEach
+    void begin(@TempDir Path directory) {
+        assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
+        reconciler =
+                new ContainerReconciler(
+                        desired,
+                        new ContainerReconciler.Ports(
+                                engine,
+                                engine,
+                                Capacity::getDefaultInstance,
+                                () -> inTouch,
+                                restarts,
+                                leases,
+                                new InstanceLoadSampler(new ControlGroups(directory), Clock.system()),
+                                disks),
+                        report,
+                        MasterAddressBook.TextStorage.file(directory.resolve("instances")));
+    }
+
+    private void want(Item... items) {
+        Map<String, Item> all = new HashMap<>();
+        SetHash hash = SetHash.EMPTY;
+        for (Item item : items) {
+            all.put(item.getKey(), item);
+            hash = hash.xor(SetHash.of(item));
+        }
+        assertThat(desired.replace(all, hash)).isTrue();
+    }
+
+    private static Item singleton() {
+        Item item = item(true);
+        return item.toBuilder()
+                .setInstance(item.getInstance().toBuilder().setSingleton(true))
+                .build();
+    }
+
+    private static Item item(boolean running) {
+        return Item.newBuilder()
+                .setKey("instance/a")
+                .setInstance(
+                        InstanceItem.newBuilder()
+                                .setId("a")
+                                .setName("a")
+                                .setImage("i")
+                                .setRunning(running))
+                .build();
+    }
+
+    private String step(Duration later) {
+        now += later.toNanos();
+        reconciler.step(now);
+        List<ItemStatus> items = report.current().getItemsList();
+        return items.isEmpty() ? "" : items.getFirst().getState();
+    }
+
+    private String step() {
+        return step(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void oneIsMadeWhenItsImageIsThereAndFollowsWhatIsWanted() {
+        want(item(true));
+        assertThat(step()).isEqualTo("preparing");
+        engine.delivered = true;
+        assertThat(step()).isEqualTo("active");
+        assertThat(engine.runs()).isTrue();
+        want(item(false));
+        assertThat(step()).isEqualTo("stopped");
+        assertThat(engine.runs()).isFalse();
+        want(item(true));
+        assertThat(step()).isEqualTo("active");
+    }
+
+    @Test
+    void whatIsToBeStartedAnewIsStoppedFirst() throws ContainerException {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        restarts.onRequested(this::step);
+        restarts.restart("a");
+        assertThat(engine.stops).isEqualTo(1);
+        assertThat(engine.runs()).isTrue();
+        assertThat(step()).isEqualTo("active");
+        want(item(false));
+        step();
+        assertThatThrownBy(() -> restarts.restart("a")).hasMessageContaining("Start it");
+    }
+
+    @Test
+    void whoWritesTooMuchIsStoppedForAWhile() {
+        engine.delivered = true;
+        Item item = item(true);
+        want(
+                item.toBuilder()
+                        .setInstance(item.getInstance().toBuilder().setDiskBytes(5_000_000))
+                        .build());
+        step();
+        engine.written = 5_000_000;
+        disks.step(now);
+        assertThat(step()).isEqualTo("active");
+        engine.written = 7_000_000;
+        disks.step(now);
+        assertThat(step()).isEqualTo("failed");
+        assertThat(engine.runs()).isFalse();
+        assertThat(report.current().getItems(0).getWhy()).contains("wrote 7 MB", "allows 5 MB");
+        assertThat(step()).as("to make room in it").isEqualTo("active");
+    }
+
+    @Test
+    void whatEndsIsStartedAgainEverMoreSlowly() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        int starts = 0;
+        for (int i = 0; i < 300; i++) {
+            engine.containers.put("a", new ContainerEngine.Container("c", false, 7));
+            boolean _ = step().equals("failed");
+            starts += engine.runs() ? 1 : 0;
+        }
+        assertThat(starts).isBetween(5, 30);
+        engine.containers.put("a", new ContainerEngine.Container("c", false, 7));
+        step(Duration.ofMinutes(2));
+        assertThat(report.current().getItems(0).getWhy()).isNotNull();
+    }
+
+    @Test
+    void aDiskIsDeletedOnlyIfTheMastersHaveLongNotNamedIt() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        inTouch = false;
+        want();
+        for (int i = 0; i < 100; i++) {
+            step();
+        }
+        assertThat(engine.containers).as("nobody has said it").containsKey("a");
+        inTouch = true;
+        step();
+        want(item(true));
+        step();
+        want();
+        step();
+        step();
+        assertThat(engine.containers).as("the list may be on its way").containsKey("a");
+        for (int i = 0; i < 6; i++) {
+            step();
+        }
+        assertThat(engine.containers).isEmpty();
+        step();
+        assertThat(engine.images).isEmpty();
+    }
+
+    @Test
+    void whatARestoredClusterHasForgottenIsLeftAndTold() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        assertThat(desired.acceptEpoch(new Epoch(2, 1))).isTrue();
+        step(); // the new epoch is known before what it wants
+        want();
+        for (int i = 0; i < 20; i++) {
+            step();
+        }
+        assertThat(engine.containers).containsKey("a");
+        assertThat(report.current().getWarningsList()).anyMatch(w -> w.contains("covey-a"));
+        want(item(true));
+        step();
+        want();
+        for (int i = 0; i < 20; i++) {
+            step();
+        }
+        assertThat(engine.containers).as("named again, and then deleted").isEmpty();
+    }
+
+    @Test
+    void whatMastersCannotTellIsLeftAsItIs() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        want(
+                Item.newBuilder()
+                        .setKey("instance/a")
+                        .setInstance(InstanceItem.newBuilder().setId("a").setTrouble("No key."))
+                        .build());
+        for (int i = 0; i < 20; i++) {
+            step();
+        }
+        assertThat(engine.runs()).isTrue();
+        assertThat(report.current().getItems(0).getWhy()).isEqualTo("No key.");
+    }
+
+    @Test
+    void onlyAnInstanceThatNeverRanIsUnstartable() {
+        engine.delivered = true;
+        engine.portTaken = true;
+        want(item(true));
+        assertThat(step()).isEqualTo("unstartable");
+        assertThat(step()).isEqualTo("unstartable");
+        engine.portTaken = false;
+        assertThat(step(Duration.ofMinutes(1))).isEqualTo("active");
+        engine.portTaken = true;
+        engine.stop("a");
+        assertThat(step(Duration.ofMinutes(1))).isEqualTo("failed");
+        assertThat(step(Duration.ofMinutes(1))).as("it has data now").isEqualTo("failed");
+    }
+
+    @Test
+    void anEngineThatFailsIsSaidOfEachInstance() {
+        want(item(true));
+        engine.trouble = "Podman is ill.";
+        assertThat(step()).isEqualTo("failed");
+        assertThat(report.current().getItems(0).getWhy()).isEqualTo("Podman is ill.");
+    }
+
+    @Test
+    void aSingletonRunsOnlyWhileMastersConfirmIt() {
+        engine.delivered = true;
+        want(singleton());
+        assertThat(step()).isEqualTo("waiting");
+        assertThat(engine.runs()).isFalse();
+        assertThat(leases.nextRequest()).containsExactly("a");
+        leases.confirmed(Set.of("a"), now);
+        assertThat(step()).isEqualTo("active");
+        assertThat(leash.tied).containsEntry("a", "c");
+        engine.stop("a"); // as the leash does
+        assertThat(step(SingletonTimeouts.STOPPED)).isEqualTo("waiting");
+        leases.confirmed(Set.of("a"), now);
+        assertThat(step()).isEqualTo("active");
+    }
+
+    @Test
+    void withoutALeashNoSingletonRuns() {
+        engine.delivered = true;
+        want(singleton());
+        step();
+        leases.confirmed(Set.of("a"), now);
+        assertThat(step()).isEqualTo("active");
+        leash.broken = true;
+        assertThat(step()).isEqualTo("failed");
+        assertThat(engine.runs()).isFalse();
+    }
+
+    @Test
+    void aRunningContainerIsNotRestartedWhenNewMastersAddLimits() {
+        ContainerEngine.Container old = new ContainerEngine.Container("of-the-previous-version", true, 0);
+        engine.containers.put("a", old);
+        Item item = item(true);
+        want(
+                item.toBuilder()
+                        .setInstance(item.getInstance().toBuilder().setMaxProcesses(9))
+                        .build());
+        assertThat(step()).isEqualTo("active");
+        assertThat(engine.containers).containsEntry("a", old);
+    }
+}

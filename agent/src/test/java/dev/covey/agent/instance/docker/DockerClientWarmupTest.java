@@ -1,0 +1,33 @@
+package dev.covey.agent.instance.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DockerClientWarmupTest {
+
+    @TempDir Path directory;
+
+    private int rehearsed(Path socket) {
+        HostsFiles files = new HostsFiles("n", directory.resolve("names"));
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            return DockerClientWarmup.run(socket, files, tasks, Clock.system());
+        }
+    }
+
+    @Test
+    void aClientAsksWithoutAnyEngineAndLeavesNothing() {
+        assertThat(rehearsed(directory.resolve("rehearsal.sock"))).isEqualTo(1);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void whereNobodyCanListenNothingBreaks() {
+        assertThat(rehearsed(directory.resolve("none/rehearsal.sock"))).isZero();
+    }
+}

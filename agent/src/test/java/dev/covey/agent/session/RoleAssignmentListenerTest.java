@@ -1,0 +1,155 @@
+package dev.covey.agent.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.watchdog.FakeWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.time.FakeClock;
+import dev.covey.wire.MastersList;
+import dev.covey.wire.RefusalCodes;
+import dev.covey.wire.v1.EpochMark;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromAgent.MessageCase;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.Refused;
+import dev.covey.wire.v1.Renewed;
+import dev.covey.wire.v1.Trust;
+import dev.covey.wire.v1.Welcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RoleAssignmentListenerTest {
+
+    @TempDir Path directory;
+
+    private final FakeClock clock = new FakeClock();
+    private final FakeMasters masters = new FakeMasters();
+    private final FakeCertificates certificates = new FakeCertificates();
+    private final List<String> offices = new ArrayList<>();
+
+    private MasterConnector session() {
+        Path file = directory.resolve("masters.json");
+        SecretFile.write(file, MastersList.text(FakeMasters.list(1, "m1")));
+        MasterSessionHandler.AgentInfo info = FakeMasters.agent(clock);
+        MasterSessionHandler.Dependencies dependencies =
+                new MasterSessionHandler.Dependencies(
+                        info,
+                        new DesiredState(),
+                        new StatusReporter(),
+                        new FakeUsageOutbox(),
+                        certificates,
+                        (master, member) -> offices.add(master + "/" + member),
+                        NodeRequestListener.NONE,
+                        new ClusterTimeEstimate(clock),
+                        new SingletonLeases(clock::nanos, new FakeWatchdog()),
+                        Optional.empty());
+        MasterAddressBook book = new MasterAddressBook(file, certificates, Optional.empty());
+        return new MasterConnector(masters, book, dependencies, why -> {});
+    }
+
+    private void pass(MasterConnector connector, Duration time) {
+        long end = clock.nanos() + time.toNanos();
+        while (connector.step(clock.nanos()).isZero() || clock.nanos() < end) {
+            clock.advance(Duration.ofMillis(5));
+        }
+    }
+
+    private static void welcome(FakeMasters.Caller caller, FromAgent message) {
+        switch (message.getMessageCase()) {
+            case REGISTER -> {
+                EpochMark epoch = EpochMark.newBuilder().setIncarnation(1).setTerm(1).build();
+                caller.say(
+                        FromMaster.newBuilder()
+                                .setWelcome(
+                                        Welcome.newBuilder()
+                                                .setEpoch(epoch)
+                                                .setHeartbeatMillis(1000)));
+            }
+            case HEARTBEAT ->
+                    caller.say(
+                            FromMaster.newBuilder()
+                                    .setHeartbeat(HeartbeatSeen.getDefaultInstance()));
+            default -> {}
+        }
+    }
+
+    private static FromMaster.Builder toBeAMaster() {
+        return FromMaster.newBuilder()
+                .setOffice(dev.covey.wire.v1.Office.newBuilder().setMaster(true));
+    }
+
+    @Test
+    void whoIsToBeAMasterAsksForTheKeysOfOneUntilItHasThem() {
+        masters.script("m1", RoleAssignmentListenerTest::welcome);
+        MasterConnector connector = session();
+        pass(connector, Duration.ofSeconds(1));
+        FakeMasters.Caller m1 = masters.caller("m1");
+        m1.say(toBeAMaster());
+        certificates.keysDue = true;
+        pass(connector, Duration.ofSeconds(70));
+        assertThat(offices).containsExactly("true/false");
+        assertThat(m1.heard(MessageCase.RENEWAL))
+                .extracting(m -> m.getRenewal().getMasterKeys())
+                .containsExactly(true, true);
+
+        Renewed.Builder keys =
+                Renewed.newBuilder()
+                        .addChain(ByteString.copyFromUtf8("new"))
+                        .setMasterKeys(ByteString.copyFromUtf8("keys"));
+        m1.say(FromMaster.newBuilder().setRenewed(keys));
+        pass(connector, Duration.ofMinutes(2));
+        assertThat(certificates.keys).contains("keys");
+        assertThat(m1.heard(MessageCase.RENEWAL)).hasSize(2);
+    }
+
+    @Test
+    void whatDoesNotStandOnWhatIsBelievedIsRenewedAtOnceAndShown() {
+        masters.script("m1", RoleAssignmentListenerTest::welcome);
+        MasterConnector connector = session();
+        pass(connector, Duration.ofSeconds(1));
+        FakeMasters.Caller m1 = masters.caller("m1");
+        for (String key : List.of("one", "two")) {
+            m1.say(FromMaster.newBuilder().setTrust(Trust.newBuilder().setReplaceKey(key)));
+            pass(connector, Duration.ofSeconds(1));
+            Renewed.Builder renewed = Renewed.newBuilder().addChain(ByteString.copyFromUtf8(key));
+            m1.say(FromMaster.newBuilder().setRenewed(renewed));
+            certificates.held = Held.newBuilder().addBelieved(key).build();
+            pass(connector, Duration.ofSeconds(1));
+        }
+        assertThat(m1.heard(MessageCase.RENEWAL)).hasSize(2);
+        assertThat(m1.heard(MessageCase.HELD))
+                .extracting(m -> m.getHeld().getBelieved(0))
+                .containsExactly("one", "two");
+    }
+
+    @Test
+    void anOfficeBeforeTheWelcomeEndsTheSession() {
+        masters.script("m1", (caller, _) -> caller.say(toBeAMaster()));
+        pass(session(), Duration.ofSeconds(1));
+        assertThat(offices).isEmpty();
+    }
+
+    @Test
+    void aRefusedCopyKeepsTheReasonAndStaysAway() {
+        Refused.Builder refused =
+                Refused.newBuilder().setCode(RefusalCodes.DUPLICATE_NODE).setMessage("A copy.");
+        masters.script(
+                "m1", (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused)));
+        MasterConnector connector = session();
+        pass(connector, Duration.ofMinutes(10));
+        assertThat(connector.duplicate()).contains("A copy.");
+        assertThat(masters.dialled).hasSize(1);
+    }
+}
