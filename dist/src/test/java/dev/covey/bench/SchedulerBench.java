@@ -1,7 +1,7 @@
 package dev.covey.bench;
 
-import dev.covey.master.scheduler.Host;
-import dev.covey.master.scheduler.Need;
+import dev.covey.master.scheduler.CandidateNode;
+import dev.covey.master.scheduler.ResourceRequirements;
 import dev.covey.master.scheduler.Scheduler;
 import dev.covey.model.InstanceSpec;
 import java.util.ArrayList;
@@ -50,11 +50,11 @@ final class SchedulerBench {
         findings.tell(Figure.alone(name, Findings.middle(millis), "ms", Aim.atMost(most)));
     }
 
-    private static List<Host> hosts() {
-        List<Host> hosts = new ArrayList<>();
+    private static List<CandidateNode> hosts() {
+        List<CandidateNode> hosts = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            Host.Room room = new Host.Room(16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
-            hosts.add(new Host("node-" + i, "zone-" + i % 10, Optional.empty(), room));
+            CandidateNode.NodeCapacity capacity = new CandidateNode.NodeCapacity(16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
+            hosts.add(new CandidateNode("node-" + i, "zone-" + i % 10, Optional.empty(), capacity));
         }
         return hosts;
     }
@@ -64,8 +64,8 @@ final class SchedulerBench {
         int kind = number % 10;
         String zone = kind == 1 ? "zone-" + number / 10 % 10 : "";
         String apart = kind == 2 ? "group-" + number / 1_000 : "";
-        Need need =
-                new Need(
+        ResourceRequirements requirements =
+                new ResourceRequirements(
                         500 + kind * 100,
                         GIBIBYTE + kind * (GIBIBYTE / 4),
                         10 * GIBIBYTE,
@@ -74,8 +74,8 @@ final class SchedulerBench {
                         false,
                         new InstanceSpec.Placement("", zone, apart, ""),
                         Set.of());
-        if (scheduler.place(need).isEmpty()) {
-            throw new IllegalStateException(scheduler.why(need));
+        if (scheduler.place(requirements).isEmpty()) {
+            throw new IllegalStateException(scheduler.why(requirements));
         }
     }
 }

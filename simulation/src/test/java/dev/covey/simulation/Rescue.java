@@ -4,7 +4,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.master.recovery.NewEpoch;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -55,39 +55,39 @@ public final class Rescue {
 
     private void goOn(Machine survivor, KeySpace old, String event) {
         survivor.kill();
-        Recovery recovery = recovery(survivor, old);
+        RecoveryRecord recovery = recovery(survivor, old);
         NewEpoch epoch = new NewEpoch(recovery, "story", event, "what was there", ids);
         world.group().goOnAlone(survivor.name(), epoch.after(old));
         survivor.start();
     }
 
-    private static Recovery recovery(Machine survivor, KeySpace old) {
-        List<Recovery.Lost> lost =
+    private static RecoveryRecord recovery(Machine survivor, KeySpace old) {
+        List<RecoveryRecord.Lost> lost =
                 new Resources(new KeySpaceView(old))
                         .list(Type.NODE).stream()
                                 .filter(node -> node.spec().mayVote())
                                 .filter(node -> !node.id().equals(survivor.name()))
                                 .map(Rescue::lost)
                                 .toList();
-        return new Recovery(
+        return new RecoveryRecord(
                 StoreIncarnation.of(old) + 1,
                 survivor.clock().instant(),
                 "root@" + survivor.name(),
                 survivor.name(),
                 survivor.name(),
                 lost,
-                new Recovery.Had(old.revision(), old.revision()));
+                new RecoveryRecord.LogPosition(old.revision(), old.revision()));
     }
 
-    private static Recovery.Lost lost(Resource<NodeSpec, NodeStatus> node) {
-        return new Recovery.Lost(node.id(), node.name());
+    private static RecoveryRecord.Lost lost(Resource<NodeSpec, NodeStatus> node) {
+        return new RecoveryRecord.Lost(node.id(), node.name());
     }
 
     /** Tells what only a master has that was left outside. */
     public void tellDiverged(String master) {
         String active = world.group().leader().orElseThrow();
-        Recovery recovery =
-                Recovery.without(world.group().cluster().store(active).view(), master)
+        RecoveryRecord recovery =
+                RecoveryRecord.without(world.group().cluster().store(active).view(), master)
                         .orElseThrow();
         List<LostChange> changes =
                 LostChange.of(

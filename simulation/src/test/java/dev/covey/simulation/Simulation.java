@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.master.dispatch.MasterList;
+import dev.covey.master.dispatch.MasterListBuilder;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -195,7 +195,7 @@ public final class Simulation {
     public void startNode(String name) {
         Resources resources = new Resources(store().view());
         Optional<String> active = world.group().leader();
-        Masters list = MasterList.signed(MasterList.of(resources, active), Papers::sign);
+        Masters list = MasterListBuilder.signed(MasterListBuilder.of(resources, active), Papers::sign);
         machine(name).disk().shelf("masters").write(MastersList.text(list));
         machine(name).start();
     }
@@ -251,8 +251,8 @@ public final class Simulation {
         client.ask(
                 new Client.Request(id, via, words.line(), orders.of(words)),
                 result -> {
-                    if (result instanceof Client.Result.Made(var done)) {
-                        orders.done(words, done);
+                    if (result instanceof Client.Result.Made(var commandResult)) {
+                        orders.done(words, commandResult);
                     }
                     then.accept(result);
                 });

@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.simulation.chronicle.Chronicle;
 import dev.covey.simulation.chronicle.Names;
 import dev.covey.simulation.network.Connection;
@@ -34,7 +34,7 @@ record World(
         Reigns reigns,
         Doubles doubles,
         Turnout turnout,
-        Jobs jobs,
+        JobRegistry jobs,
         Map<String, Machine> machines,
         List<Connection> connections,
         Consumer<Throwable> faults) {

@@ -12,8 +12,8 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.recovery.CopiedDirectory;
 import dev.covey.dist.recovery.FetchedBackup;
 import dev.covey.dist.recovery.Restoration;
-import dev.covey.master.backup.archive.Archive;
-import dev.covey.master.backup.s3.Access;
+import dev.covey.master.backup.archive.BackupArchive;
+import dev.covey.master.backup.s3.S3Credentials;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.IdGenerator;
@@ -70,7 +70,7 @@ final class RestoreCommand implements Runnable {
         Nodes.needNone(directory);
         directory.checkEmpty();
         Output output = connection.output();
-        Archive archive = archive(directory, output);
+        BackupArchive archive = archive(directory, output);
         Restoration restoration = new Restoration(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(Restoration.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
@@ -98,7 +98,7 @@ final class RestoreCommand implements Runnable {
         Nodes.ready(connection.output(), directory);
     }
 
-    private Archive archive(DataDirectory directory, Output output) {
+    private BackupArchive archive(DataDirectory directory, Output output) {
         if (from.isEmpty() == (copy == null)) {
             throw new Refusal(ExitCode.USAGE, "Expected a PLACE or --from-dir, and not both.");
         }
@@ -109,17 +109,17 @@ final class RestoreCommand implements Runnable {
         String secret = passphrase.need();
         try (FetchedBackup fetched = FetchedBackup.of(from, access(), directory.root(), clock)) {
             output.note("Reading " + fetched.name());
-            return Archive.read(fetched.file(), secret);
+            return BackupArchive.read(fetched.file(), secret);
         }
     }
 
-    private Optional<Access> access() {
+    private Optional<S3Credentials> access() {
         if (!from.startsWith(BackupSchedule.BUCKET)) {
             return Optional.empty();
         }
         String region = bucket.region().orElse(BackupSchedule.DEFAULT_REGION);
         return Optional.of(
-                new Access(
+                new S3Credentials(
                         URI.create(bucket.endpoint().orElse(BackupSchedule.endpoint(region))),
                         region,
                         bucket.accessKey().orElseThrow(() -> missing("AWS_ACCESS_KEY_ID")),

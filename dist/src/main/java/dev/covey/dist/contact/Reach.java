@@ -1,6 +1,6 @@
 package dev.covey.dist.contact;
 
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record Reach(
      * @param had the state of the survivor's log
      */
     public record Parting(
-            long incarnation, Instant at, String survivor, List<String> lost, Recovery.Had had) {
+            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {
 
         /** Copies the list. */
         public Parting {

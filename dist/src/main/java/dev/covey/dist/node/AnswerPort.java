@@ -1,11 +1,11 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.api.server.Bounds;
-import dev.covey.master.api.server.HttpServer;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.api.server.EmbeddedHttpServer;
 import dev.covey.master.rows.ChallengeAnswers;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -30,8 +30,8 @@ final class AnswerPort implements AutoCloseable {
     private static final List<String> PLACE = List.of(".well-known", "acme-challenge");
 
     /** ACME services validate from several locations at once. */
-    static final Bounds BOUNDS =
-            new Bounds(
+    static final HttpLimits BOUNDS =
+            new HttpLimits(
                     64,
                     8 * 1024,
                     8,
@@ -40,11 +40,11 @@ final class AnswerPort implements AutoCloseable {
                     Duration.ofSeconds(10));
 
     private final Surroundings around;
-    private final Reader reader;
-    private @Nullable HttpServer server;
+    private final StoreReader reader;
+    private @Nullable EmbeddedHttpServer server;
     private boolean troubled;
 
-    AnswerPort(Surroundings around, Reader reader) {
+    AnswerPort(Surroundings around, StoreReader reader) {
         this.around = around;
         this.reader = reader;
     }
@@ -66,8 +66,8 @@ final class AnswerPort implements AutoCloseable {
         String listen = around.node().listen();
         if (Preflight.free(listen, HTTP)) {
             server =
-                    HttpServer.start(
-                            new HttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
+                    EmbeddedHttpServer.start(
+                            new EmbeddedHttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
                             request -> answer(request, this::known),
                             around.clock(),
                             around.tasks());
@@ -81,7 +81,7 @@ final class AnswerPort implements AutoCloseable {
     }
 
     /** Answers a challenge whose token is known, and everything else with 404. */
-    static Response answer(Request request, Function<String, Optional<String>> known) {
+    static ApiResponse answer(ApiRequest request, Function<String, Optional<String>> known) {
         List<String> segments = request.target().segments();
         boolean asked = segments.size() == 3 && segments.subList(0, 2).equals(PLACE);
         return Optional.of(segments)
@@ -100,13 +100,13 @@ final class AnswerPort implements AutoCloseable {
         return Optional.ofNullable(ChallengeAnswers.of(resources.view()).byToken().get(token));
     }
 
-    private static Response text(int status, String text) {
-        return Response.of(status, "text/plain", text.getBytes(StandardCharsets.UTF_8));
+    private static ApiResponse text(int status, String text) {
+        return ApiResponse.of(status, "text/plain", text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     public synchronized void close() {
-        HttpServer open = server;
+        EmbeddedHttpServer open = server;
         server = null;
         if (open != null) {
             open.close();

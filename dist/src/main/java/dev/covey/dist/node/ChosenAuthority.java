@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.ClusterTrust.Anchor;
 import dev.covey.pki.ca.CertificateAuthority;
@@ -21,14 +21,14 @@ final class ChosenAuthority {
 
     private final Identity identity;
     private final Store store;
-    private final Seals seals;
+    private final StoreSealer seals;
     private volatile Known known = new Known(0, Optional.empty(), Optional.empty());
 
     /** One decoded revision of the trust row, cached because every handshake needs it. */
     private record Known(
             long revision, Optional<TrustBundle> believed, Optional<TrustBundle> everBelieved) {}
 
-    ChosenAuthority(Identity identity, Store store, Seals seals) {
+    ChosenAuthority(Identity identity, Store store, StoreSealer seals) {
         this.identity = identity;
         this.store = store;
         this.seals = seals;
@@ -77,7 +77,7 @@ final class ChosenAuthority {
                 new Known(
                         row.modRevision(),
                         Optional.of(trust.authorities()),
-                        Optional.of(trust.everBelieved()));
+                        Optional.of(trust.everTrusted()));
     }
 
     private CertificateAuthority opened(Anchor anchor, X509Certificate certificate) {

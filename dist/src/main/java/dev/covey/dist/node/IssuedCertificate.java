@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.rows.PublicCertificate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;
@@ -16,12 +16,12 @@ import java.util.Optional;
 final class IssuedCertificate {
 
     private final Store store;
-    private final Seals seals;
+    private final StoreSealer seals;
     private final ReloadableCredentials own;
     private final ReloadableCredentials shown;
     private Optional<PublicCertificate> read = Optional.empty();
 
-    IssuedCertificate(Store store, Seals seals, ReloadableCredentials own) {
+    IssuedCertificate(Store store, StoreSealer seals, ReloadableCredentials own) {
         this.store = store;
         this.seals = seals;
         this.own = own;

@@ -7,7 +7,7 @@ import dev.covey.pki.join.JoinString;
 import tools.jackson.databind.JsonNode;
 
 /** Creates and revokes join strings for servers provisioned over SSH, through the local API. */
-final class JoinStrings implements ConnectJob.Invitation {
+final class JoinStrings implements ConnectJob.JoinStringSource {
 
     private static final String STRINGS = "/v1/clusters/self/join-strings";
     private static final String NODES = "/v1/clusters/self/nodes/";

@@ -1,8 +1,8 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.command.Seals;
-import dev.covey.master.dispatch.Issuer;
-import dev.covey.master.reign.Seat;
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.dispatch.NodeCertificateIssuer;
+import dev.covey.master.reign.MasterContext;
 import dev.covey.master.rotation.NextKeys;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The operations that need a master's private keys. Safe from any thread. */
-final class Keys implements Seals, Issuer {
+final class Keys implements StoreSealer, NodeCertificateIssuer {
 
     private final Store store;
     private final Clock clock;
@@ -51,8 +51,8 @@ final class Keys implements Seals, Issuer {
     }
 
     /** Returns the key operations that the control plane needs. */
-    Seat.Secrets secrets() {
-        return new Seat.Secrets(this::open, this, this::sign);
+    MasterContext.Secrets secrets() {
+        return new MasterContext.Secrets(this::open, this, this::sign);
     }
 
     /** Signs the list of masters. */

@@ -4,43 +4,43 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.dist.bundle.Bundle;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.OwnAddress;
-import dev.covey.master.acme.DomainJob;
-import dev.covey.master.acme.OrderJob;
-import dev.covey.master.api.ApiPorts;
+import dev.covey.master.acme.DomainCertificateJob;
+import dev.covey.master.acme.PublicCertificateJob;
+import dev.covey.master.api.ApiDependencies;
 import dev.covey.master.api.MasterApi;
 import dev.covey.master.api.auth.LocalRoot;
-import dev.covey.master.api.forward.MasterForwarder;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.api.resource.Invitations;
+import dev.covey.master.api.forward.HttpsMasterForwarder;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.resource.JoinCommandFormatter;
 import dev.covey.master.api.resource.TlsProbe;
-import dev.covey.master.api.server.Bounds;
-import dev.covey.master.api.server.HttpServer;
-import dev.covey.master.command.Commands;
-import dev.covey.master.control.operations.Jobs;
-import dev.covey.master.control.operations.Steps;
-import dev.covey.master.crew.JoinsJob;
-import dev.covey.master.crew.LeavesJob;
-import dev.covey.master.dispatch.MasterList;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.api.server.EmbeddedHttpServer;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
+import dev.covey.master.control.operations.JobCommandRunner;
+import dev.covey.master.crew.ElasticWorkerJoinJob;
+import dev.covey.master.crew.ElasticWorkerLeaveJob;
+import dev.covey.master.dispatch.MasterListBuilder;
 import dev.covey.master.dns.ZoneServer;
-import dev.covey.master.errand.Errands;
-import dev.covey.master.errand.Parcels;
-import dev.covey.master.errand.PullJob;
+import dev.covey.master.errand.NodeRequestBroker;
+import dev.covey.master.errand.ImageReceiver;
+import dev.covey.master.errand.ImagePullJob;
 import dev.covey.master.errand.SnapshotJob;
-import dev.covey.master.fleet.LookJob;
+import dev.covey.master.fleet.LinkCheckJob;
 import dev.covey.master.fleet.RemoteClient;
 import dev.covey.master.openstack.ServerSnapshotJob;
-import dev.covey.master.provision.BirthJob;
+import dev.covey.master.provision.RemoteBootstrapJob;
 import dev.covey.master.reign.ControlPlane;
-import dev.covey.master.reign.Drive;
-import dev.covey.master.reign.Seat;
+import dev.covey.master.reign.StepScheduler;
+import dev.covey.master.reign.MasterContext;
 import dev.covey.master.rollout.RolloutJob;
 import dev.covey.master.rotation.AuthorityRotation;
-import dev.covey.master.rotation.Heirs;
+import dev.covey.master.rotation.SuccessorCaFactory;
 import dev.covey.master.rotation.KeyRotation;
 import dev.covey.master.rotation.NextKeys;
-import dev.covey.master.rotation.Ports;
+import dev.covey.master.rotation.RotationDependencies;
 import dev.covey.master.swap.SwapJob;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -94,7 +94,7 @@ final class MasterPart implements MemberPart {
     private final StorePart storePart;
     private final Keys keys;
     private final ResourceCache cache = new ResourceCache();
-    private final Telemetry telemetry;
+    private final ClusterMetrics metrics;
     private final ClusterTime time;
     private final ConsoleCertificate certificate;
     private final ReloadableCredentials server;
@@ -102,7 +102,7 @@ final class MasterPart implements MemberPart {
     private final IssuedCertificate issued;
     private final AnswerPort answers;
     private final ControlPlane control;
-    private final Errands errands;
+    private final NodeRequestBroker broker;
     private final GrpcAgentServer agents;
     private final MasterApi api;
     private final Provisioning provisioning;
@@ -142,10 +142,10 @@ final class MasterPart implements MemberPart {
         server = certificate.shown();
         bought = BoughtCertificate.of(node, server);
         issued = new IssuedCertificate(store, keys, server);
-        Reader reader = new Reader(store, cache, around.clock());
+        StoreReader reader = new StoreReader(store, cache, around.clock());
         answers = closing.add(new AnswerPort(around, reader));
         around.images().claim();
-        telemetry = new Telemetry();
+        metrics = new ClusterMetrics();
         provisioning =
                 new Provisioning(
                         new Bundle(home, around.directory().root().resolve("package")),
@@ -154,14 +154,14 @@ final class MasterPart implements MemberPart {
         zone = closing.add(new ZoneServer(store, node.nodeId(), around.tasks(), around.clock()));
         new Founder(around, store).foundOnce();
         String token = new BearerTokens(around.ids()::secret).api();
-        errands = new Errands(this::ask, around.tasks(), around.ids());
-        control = closing.add(new ControlPlane(seat(token), Drive.threads(around.clock())));
+        broker = new NodeRequestBroker(this::ask, around.tasks(), around.ids());
+        control = closing.add(new ControlPlane(seat(token), StepScheduler.threads(around.clock())));
         control.start();
         var at = new InetSocketAddress(node.listen(), node.ports().agents());
         agents =
                 closing.add(
                         new GrpcAgentServer(
-                                at, agentsTls(), control, errands, taken(), around.clock()));
+                                at, agentsTls(), control, broker, taken(), around.clock()));
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(around).write(token);
         Optional<Path> socket = Optional.of(around.directory().apiSocket());
@@ -169,7 +169,7 @@ final class MasterPart implements MemberPart {
         around.tasks().every(RENEWAL_LOOK, identity::renewOwn);
         around.tasks().every(NAMES_LOOK, this::follow);
         around.tasks().every(Members.LOOK, this::sendAway);
-        around.tasks().every(NAMES_LOOK, zone::look);
+        around.tasks().every(NAMES_LOOK, zone::reconcile);
         around.tasks().every(NAMES_LOOK, answers::look);
         around.tasks().every(IMAGES_LOOK, () -> reader.fresh().ifPresent(around.images()::follow));
         if (!OwnAddress.isLoopback(node.links().getFirst().address())) {
@@ -179,47 +179,47 @@ final class MasterPart implements MemberPart {
         follow();
     }
 
-    private Seat seat(String token) {
+    private MasterContext seat(String token) {
         EtcdStore store = storePart.store();
         OwnApi own = new OwnApi(around, token);
-        var parcels = new Parcels(errands, new Steps(commands()), around.images().blobs());
-        return new Seat(
+        var receiver = new ImageReceiver(broker, new JobCommandRunner(commands()), around.images().blobs());
+        return new MasterContext(
                 around.node().nodeId(),
-                new Seat.Storage(store, cache, store.quorum()),
-                new Seat.Timing(around.clock(), time),
+                new MasterContext.Storage(store, cache, store.quorum()),
+                new MasterContext.Timing(around.clock(), time),
                 around.ids(),
                 keys.secrets(),
-                telemetry,
-                new Jobs(
+                metrics,
+                new JobRegistry(
                         List.of(
                                 provisioning.job(store, new JoinStrings(own)),
-                                new BirthJob(provisioning.installer(), new NewClusters(own)),
+                                new RemoteBootstrapJob(provisioning.installer(), new NewClusters(own)),
                                 SwapJob.swap(swaps()),
                                 SwapJob.standIn(swaps()),
                                 new KeyRotation(rotations()),
                                 new AuthorityRotation(
                                         rotations(),
-                                        new Heirs(
+                                        new SuccessorCaFactory(
                                                 keys::authority,
                                                 keys,
                                                 time::now,
                                                 around.ids()::secret)),
-                                new OrderJob(new Steps(commands()), keys, around.clock()),
-                                new DomainJob(new Steps(commands()), keys, around.clock()),
-                                new SnapshotJob(parcels),
-                                new PullJob(parcels, provisioning.vault()),
+                                new PublicCertificateJob(new JobCommandRunner(commands()), keys, around.clock()),
+                                new DomainCertificateJob(new JobCommandRunner(commands()), keys, around.clock()),
+                                new SnapshotJob(receiver),
+                                new ImagePullJob(receiver, provisioning.vault()),
                                 new ServerSnapshotJob(
-                                        around.clock(), keys.secrets().opener(), TaskRunner::pause),
+                                        around.clock(), keys.secrets().unsealer(), TaskRunner::pause),
                                 new RolloutJob(around.clock(), TaskRunner::pause),
-                                new JoinsJob(
-                                        new Steps(commands()),
+                                new ElasticWorkerJoinJob(
+                                        new JobCommandRunner(commands()),
                                         this::line,
                                         keys,
                                         around.ids()::secret,
                                         around.clock(),
                                         TaskRunner::pause),
-                                new LeavesJob(new Steps(commands())),
-                                new LookJob(new RemoteClient(time::now, around.tasks()), keys),
+                                new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
+                                new LinkCheckJob(new RemoteClient(time::now, around.tasks()), keys),
                                 new Saving(around, store, time::now).job(keys))),
                 around.tasks(),
                 addresses);
@@ -227,10 +227,10 @@ final class MasterPart implements MemberPart {
 
     /** Returns the join command for an elastic worker. */
     private String line(Resources resources, String id, JoinStringSpec string, String secret) {
-        Invitations invitations =
-                new Invitations(
+        JoinCommandFormatter formatter =
+                new JoinCommandFormatter(
                         keys.chosen()::authorities, this::serverPin, around.node().nodeId());
-        return invitations.line(resources, invitations.text(resources, id, string, secret));
+        return formatter.line(resources, formatter.text(resources, id, string, secret));
     }
 
     /** Only called once the API has started, so the control plane exists. */
@@ -238,10 +238,10 @@ final class MasterPart implements MemberPart {
         control.ask(node, errand);
     }
 
-    private SwapJob.Ports swaps() {
+    private SwapJob.Dependencies swaps() {
         EtcdStore store = storePart.store();
-        return new SwapJob.Ports(
-                commands(), store.quorum(), telemetry, around.clock(), TaskRunner::pause);
+        return new SwapJob.Dependencies(
+                commands(), store.quorum(), metrics, around.clock(), TaskRunner::pause);
     }
 
     /** Creates the server that forwards multi-link connections to this node's ports. */
@@ -256,12 +256,12 @@ final class MasterPart implements MemberPart {
                 around.ids().id());
     }
 
-    private Ports rotations() {
-        return new Ports(commands(), storePart.store().quorum(), around.clock(), TaskRunner::pause);
+    private RotationDependencies rotations() {
+        return new RotationDependencies(commands(), storePart.store().quorum(), around.clock(), TaskRunner::pause);
     }
 
-    private Commands commands() {
-        return new Commands(storePart.store(), time::now, around.ids(), cache);
+    private CommandRunner commands() {
+        return new CommandRunner(storePart.store(), time::now, around.ids(), cache);
     }
 
     private SSLContext agentsTls() {
@@ -275,7 +275,7 @@ final class MasterPart implements MemberPart {
                         around.clock()));
     }
 
-    private HttpServer.Listen listen() {
+    private EmbeddedHttpServer.Listen listen() {
         ReloadingKeyManager shown = new ReloadingKeyManager(server, open());
         MemberTrustManager trust =
                 new MemberTrustManager(
@@ -284,26 +284,26 @@ final class MasterPart implements MemberPart {
                         ExpectedPeer.any(),
                         TrustEvents.none(),
                         around.clock());
-        return new HttpServer.Listen(
+        return new EmbeddedHttpServer.Listen(
                 around.node().listen(),
                 around.node().ports().https(),
                 Optional.of(TlsContexts.context(shown, trust)),
-                Bounds.PUBLIC);
+                HttpLimits.PUBLIC);
     }
 
-    private ApiPorts apiPorts(String token) {
+    private ApiDependencies apiPorts(String token) {
         EtcdStore store = storePart.store();
         NodeFile node = around.node();
-        return new ApiPorts(
+        return new ApiDependencies(
                 node.nodeId(),
-                new ApiPorts.Machine(
+                new ApiDependencies.Machine(
                         around.clock(),
                         time::now,
                         around.ids(),
                         around.tasks(),
                         around.images().blobs()),
-                new ApiPorts.State(store, cache, store.quorum(), telemetry),
-                new ApiPorts.Trust(
+                new ApiDependencies.State(store, cache, store.quorum(), metrics),
+                new ApiDependencies.Trust(
                         keys,
                         new PasswordHasher(around.ids()::secret),
                         keys.chosen()::keys,
@@ -314,12 +314,12 @@ final class MasterPart implements MemberPart {
                                 token,
                                 node.name(),
                                 new InetSocketAddress(node.listen(), 0).getAddress())),
-                new ApiPorts.Outside(
+                new ApiDependencies.External(
                         provisioning,
                         provisioning,
                         new TlsProbe(),
                         reader ->
-                                new MasterForwarder(
+                                new HttpsMasterForwarder(
                                         reader,
                                         store.leadership(),
                                         node.nodeId(),
@@ -328,7 +328,7 @@ final class MasterPart implements MemberPart {
                                         around.tasks()),
                         _ -> SecretFile.delete(around.directory().adminPassword()),
                         addresses,
-                        errands,
+                        broker,
                         zone::check));
     }
 
@@ -341,7 +341,7 @@ final class MasterPart implements MemberPart {
     private byte[] masters(Resources resources) {
         EtcdStore store = storePart.store();
         var leader = store.leadership().leadershipState().leader();
-        var list = MasterList.signed(MasterList.of(resources, leader), keys::sign);
+        var list = MasterListBuilder.signed(MasterListBuilder.of(resources, leader), keys::sign);
         return MastersList.text(list).getBytes(StandardCharsets.UTF_8);
     }
 
@@ -371,7 +371,7 @@ final class MasterPart implements MemberPart {
 
     private void sendAway() {
         agents.disconnectRemoved(storePart.members()::isGone);
-        api.sendAway(storePart.members()::isGone);
+        api.disconnectNodes(storePart.members()::isGone);
     }
 
     @Override

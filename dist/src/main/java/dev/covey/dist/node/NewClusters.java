@@ -2,7 +2,7 @@ package dev.covey.dist.node;
 
 import dev.covey.cli.client.Client;
 import dev.covey.cli.client.Refusal;
-import dev.covey.master.provision.BirthJob;
+import dev.covey.master.provision.RemoteBootstrapJob;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
@@ -11,7 +11,7 @@ import dev.covey.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Links clusters that were bootstrapped over SSH, through the local API. */
-record NewClusters(OwnApi own) implements BirthJob.Linkage {
+record NewClusters(OwnApi own) implements RemoteBootstrapJob.ClusterLinker {
 
     @Override
     public String link(String name, String host, String caDigest, String token) {

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.model.json.Json;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,24 +23,24 @@ final class Probes {
         this.role = around.node().witness() ? "witness" : "worker";
     }
 
-    Response answer(Request request) {
+    ApiResponse answer(ApiRequest request) {
         return switch (request.target().path()) {
-            case "/healthz" -> Response.json(Json.object().put("status", "ok"));
+            case "/healthz" -> ApiResponse.json(Json.object().put("status", "ok"));
             case "/readyz" -> ready(request);
             case "/metrics" ->
-                    Response.of(
+                    ApiResponse.of(
                             200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(figures()));
             default -> WorkerRoutes.notFound();
         };
     }
 
     /** Always fails with {@code active=true}, since this node is not the active master. */
-    private Response ready(Request request) {
+    private ApiResponse ready(ApiRequest request) {
         boolean ready = agent.ready();
         boolean wrong = request.target().parameter("active").equals(Optional.of("true"));
         ObjectNode body = Json.object().put("role", role).put("active", agent.master());
         body.put("why", ready ? "" : agent.why());
-        return Response.json(ready && !wrong ? 200 : 503, body);
+        return ApiResponse.json(ready && !wrong ? 200 : 503, body);
     }
 
     private String figures() {

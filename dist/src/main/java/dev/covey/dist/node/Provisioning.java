@@ -3,14 +3,14 @@ package dev.covey.dist.node;
 import dev.covey.dist.bundle.Bundle;
 import dev.covey.dist.bundle.Tarball;
 import dev.covey.dist.program.Version;
-import dev.covey.master.api.resource.Provisioner;
+import dev.covey.master.api.resource.ServerProvisioner;
 import dev.covey.master.api.system.PackageSource;
 import dev.covey.master.provision.ConnectJob;
-import dev.covey.master.provision.Installer;
-import dev.covey.master.provision.Login;
-import dev.covey.master.provision.Server;
-import dev.covey.master.provision.Ssh;
-import dev.covey.master.provision.Vault;
+import dev.covey.master.provision.SshInstaller;
+import dev.covey.master.provision.SshCredentials;
+import dev.covey.master.provision.SshTarget;
+import dev.covey.master.provision.SshConnector;
+import dev.covey.master.provision.PendingSshCredentials;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Wires up the installation of Covey on new servers. Safe from any thread. */
-final class Provisioning implements Provisioner, PackageSource {
+final class Provisioning implements ServerProvisioner, PackageSource {
 
-    private final Vault vault;
+    private final PendingSshCredentials credentials;
     private final Bundle bundle;
 
     Provisioning(Bundle bundle, Clock clock) {
         this.bundle = bundle;
-        this.vault = new Vault(clock::nanos);
+        this.credentials = new PendingSshCredentials(clock::nanos);
     }
 
     /** Packs the program before the first server asks for it. */
@@ -46,22 +46,22 @@ final class Provisioning implements Provisioner, PackageSource {
     }
 
     /** Creates the job that adds servers over SSH. */
-    ConnectJob job(Store store, ConnectJob.Invitation invitation) {
+    ConnectJob job(Store store, ConnectJob.JoinStringSource source) {
         return new ConnectJob(
-                new ConnectJob.Ports(
+                new ConnectJob.Dependencies(
                         installer(),
                         () -> masters(new Resources(store.view())),
-                        invitation,
+                        source,
                         TaskRunner::pause));
     }
 
     /** Installs the program on servers. */
-    Installer installer() {
-        return new Installer(
-                vault,
+    SshInstaller installer() {
+        return new SshInstaller(
+                credentials,
                 () -> {
                     Tarball tarball = bundle.tarball();
-                    return new Installer.Parcel(tarball.file(), tarball.sha256());
+                    return new SshInstaller.PackageFile(tarball.file(), tarball.sha256());
                 },
                 Version.text());
     }
@@ -80,28 +80,28 @@ final class Provisioning implements Provisioner, PackageSource {
 
     @Override
     public String hostKey(String host, int port) {
-        try (Ssh ssh = new Ssh()) {
-            return ssh.hostKey(new Server(host, port, "root"));
+        try (SshConnector ssh = new SshConnector()) {
+            return ssh.hostKey(new SshTarget(host, port, "root"));
         }
     }
 
     @Override
     public void remember(String operation, Access access) {
-        Login login =
+        SshCredentials sshCredentials =
                 access.privateKey()
-                        .<Login>map(Login.PrivateKey::new)
-                        .orElseGet(() -> new Login.Password(access.password().orElse("")));
-        vault.keep(operation, login);
+                        .<SshCredentials>map(SshCredentials.PrivateKey::new)
+                        .orElseGet(() -> new SshCredentials.Password(access.password().orElse("")));
+        credentials.keep(operation, sshCredentials);
     }
 
     @Override
     public void remember(String operation, String password) {
-        vault.keep(operation, new Login.Password(password));
+        credentials.keep(operation, new SshCredentials.Password(password));
     }
 
     /** Returns the credentials of pending operations. */
-    Vault vault() {
-        return vault;
+    PendingSshCredentials vault() {
+        return credentials;
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.covey.dist.node;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Version;
 import dev.covey.master.backup.BackupJob;
-import dev.covey.master.backup.Places;
-import dev.covey.master.backup.archive.Archive;
-import dev.covey.master.command.Seals;
+import dev.covey.master.backup.BackupTargetResolver;
+import dev.covey.master.backup.archive.BackupArchive;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
@@ -17,24 +17,24 @@ import java.time.InstantSource;
  */
 record Saving(Surroundings around, EtcdStore store, InstantSource time) {
 
-    BackupJob job(Seals seals) {
+    BackupJob job(StoreSealer seals) {
         return new BackupJob(
-                new BackupJob.Ports(
+                new BackupJob.Dependencies(
                         this::contents,
                         around.directory().root(),
-                        new Places(around.clock()),
+                        new BackupTargetResolver(around.clock()),
                         seals,
                         around.ids()::secret));
     }
 
     /** Returns a snapshot with at least everything committed so far. */
-    private Archive contents() {
+    private BackupArchive contents() {
         NodeFile node = around.node();
         Identity identity = around.identity();
 
         StoreView view = store.confirmedView().toCompletableFuture().join();
-        return new Archive(
-                new Archive.Origin(node.clusterId(), node.nodeId(), time.instant(), Version.text()),
+        return new BackupArchive(
+                new BackupArchive.Origin(node.clusterId(), node.nodeId(), time.instant(), Version.text()),
                 identity.authorities(),
                 identity.masterKeys(),
                 view.keys());

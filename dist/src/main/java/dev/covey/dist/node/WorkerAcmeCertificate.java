@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
 import dev.covey.master.acme.StandaloneOrder;
-import dev.covey.master.api.server.HttpServer;
+import dev.covey.master.api.server.EmbeddedHttpServer;
 import dev.covey.master.rows.PublicCertificate;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
@@ -117,13 +117,13 @@ final class WorkerAcmeCertificate {
         Map<String, String> answers = new ConcurrentHashMap<>();
         Function<String, Optional<String>> known = token -> Optional.ofNullable(answers.get(token));
         var listen =
-                new HttpServer.Listen(
+                new EmbeddedHttpServer.Listen(
                         around.node().listen(),
                         AnswerPort.HTTP,
                         Optional.empty(),
                         AnswerPort.BOUNDS);
-        try (HttpServer _ =
-                HttpServer.start(
+        try (EmbeddedHttpServer _ =
+                EmbeddedHttpServer.start(
                         listen,
                         request -> AnswerPort.answer(request, known),
                         around.clock(),

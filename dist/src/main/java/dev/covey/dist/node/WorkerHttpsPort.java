@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.server.Bounds;
-import dev.covey.master.api.server.HttpServer;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.api.server.EmbeddedHttpServer;
 import dev.covey.master.subscription.relay.ProfileCache;
 import dev.covey.master.subscription.relay.SubscriptionRelay;
 import dev.covey.pki.tls.HttpsTrustManager;
@@ -32,7 +32,7 @@ final class WorkerHttpsPort implements AutoCloseable {
     private final Surroundings around;
     private final AgentPart agent;
     private final HttpsMasterChannel masters;
-    private final List<HttpServer> servers = new ArrayList<>();
+    private final List<EmbeddedHttpServer> servers = new ArrayList<>();
 
     /** Starts to listen. If the port is taken, the node logs that and runs without it. */
     WorkerHttpsPort(Surroundings node, Links links, AgentPart agent) {
@@ -70,8 +70,8 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     private boolean listen(String host, SSLContext tls, WorkerRoutes routes) {
         try {
-            var listen = new HttpServer.Listen(host, port(), Optional.of(tls), Bounds.PUBLIC);
-            servers.add(HttpServer.start(listen, routes, around.clock(), around.tasks()));
+            var listen = new EmbeddedHttpServer.Listen(host, port(), Optional.of(tls), HttpLimits.PUBLIC);
+            servers.add(EmbeddedHttpServer.start(listen, routes, around.clock(), around.tasks()));
             return true;
         } catch (UncheckedIOException e) {
             LOG.warn(
@@ -90,7 +90,7 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(HttpServer::close);
+        servers.forEach(EmbeddedHttpServer::close);
         masters.close();
         around.tasks().close();
         warn(List.of());

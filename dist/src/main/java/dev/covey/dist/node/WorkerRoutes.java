@@ -1,12 +1,12 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.door.Hardening;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Problems;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.door.SecurityHeaders;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ProblemResponses;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.master.api.resource.SubscriptionEndpoint;
-import dev.covey.master.subscription.Answer;
+import dev.covey.master.subscription.SubscriptionResponse;
 import dev.covey.master.subscription.SubscriptionRequest;
 import dev.covey.model.json.Json;
 import java.util.List;
@@ -19,32 +19,32 @@ import org.slf4j.LoggerFactory;
  * machine only. Never throws. Thread-safe.
  */
 record WorkerRoutes(
-        Function<SubscriptionRequest, Answer> subscriptions, Function<Request, Response> probes)
-        implements Function<Request, Response> {
+        Function<SubscriptionRequest, SubscriptionResponse> subscriptions, Function<ApiRequest, ApiResponse> probes)
+        implements Function<ApiRequest, ApiResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRoutes.class);
 
     @Override
-    public Response apply(Request request) {
-        Response response = Hardening.of(answer(request));
-        return request.method() == Method.HEAD ? response.withoutBody() : response;
+    public ApiResponse apply(ApiRequest request) {
+        ApiResponse response = SecurityHeaders.of(answer(request));
+        return request.method() == RequestMethod.HEAD ? response.withoutBody() : response;
     }
 
-    static Response notFound() {
-        return Response.of(404, "text/plain; charset=utf-8", Json.utf8("Not found.\n"));
+    static ApiResponse notFound() {
+        return ApiResponse.of(404, "text/plain; charset=utf-8", Json.utf8("Not found.\n"));
     }
 
-    private Response answer(Request request) {
+    private ApiResponse answer(ApiRequest request) {
         try {
             return request.method().safe() ? route(request) : notFound();
         } catch (RuntimeException e) {
             // The path is not logged, because it may contain a token.
             LOG.error("A request failed", e);
-            return Problems.internal();
+            return ProblemResponses.internal();
         }
     }
 
-    private Response route(Request request) {
+    private ApiResponse route(ApiRequest request) {
         List<String> segments = request.target().segments();
         if (segments.size() == 2 && segments.getFirst().equals("sub")) {
             return SubscriptionEndpoint.serve(request, segments.getLast(), subscriptions);

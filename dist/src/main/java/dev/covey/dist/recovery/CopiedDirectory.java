@@ -4,7 +4,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
-import dev.covey.master.backup.archive.Archive;
+import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -25,7 +25,7 @@ import java.util.Set;
 public record CopiedDirectory(DataDirectory copy) {
 
     /** Returns the contents without changing the copy. */
-    public Archive read() {
+    public BackupArchive read() {
         NodeFile node =
                 copy.node()
                         .filter(NodeFile::master)
@@ -48,9 +48,9 @@ public record CopiedDirectory(DataDirectory copy) {
                             .orElseThrow(() -> refused("the masters' keys are missing"));
             Instant changed =
                     ClusterTime.read(new KeySpaceView(survivor.keys())).orElse(Instant.EPOCH);
-            Archive.Origin origin =
-                    new Archive.Origin(node.clusterId(), node.nodeId(), changed, "");
-            return new Archive(origin, identity.authorities(), keys, survivor.keys());
+            BackupArchive.Origin origin =
+                    new BackupArchive.Origin(node.clusterId(), node.nodeId(), changed, "");
+            return new BackupArchive(origin, identity.authorities(), keys, survivor.keys());
         }
     }
 

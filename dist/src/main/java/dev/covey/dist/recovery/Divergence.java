@@ -7,7 +7,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
 import dev.covey.master.recovery.LostChange;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,13 +28,13 @@ public record Divergence(List<LostChange> changes, boolean exact) {
     }
 
     /** Compares a stopped master's database with what the survivor had. */
-    public static Divergence of(Path store, String node, Recovery.Had had) {
-        long shared = had.committed();
+    public static Divergence of(Path store, String node, RecoveryRecord.LogPosition position) {
+        long shared = position.committed();
         KeySpace keys = new OfflineStore(Home.etcd(), node).read(store, shared).keys();
         if (shared >= keys.floor()) {
             return new Divergence(
                     LostChange.of(keys.commitsAfter(shared, KeyRange.all(), Integer.MAX_VALUE)),
-                    shared == had.last());
+                    shared == position.last());
         }
         // The history is compacted, but each row still says when it was last written.
         Map<Long, List<KeyEvent>> written = new TreeMap<>();

@@ -1,10 +1,10 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.master.backup.Places;
-import dev.covey.master.backup.SavedFiles;
+import dev.covey.master.backup.BackupTargetResolver;
+import dev.covey.master.backup.BackupLister;
 import dev.covey.master.backup.archive.ArchiveName;
-import dev.covey.master.backup.place.Place;
-import dev.covey.master.backup.s3.Access;
+import dev.covey.master.backup.place.BackupTarget;
+import dev.covey.master.backup.s3.S3Credentials;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -30,10 +30,10 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
      * @param near the data directory, which may not exist yet; downloads are stored beside it
      */
     public static FetchedBackup of(
-            String from, Optional<Access> access, Path near, InstantSource clock) {
+            String from, Optional<S3Credentials> access, Path near, InstantSource clock) {
         try {
             if (from.startsWith(BackupSchedule.BUCKET)) {
-                return download(from, access, near, new Places(clock));
+                return download(from, access, near, new BackupTargetResolver(clock));
             }
             Path path = Path.of(from).toAbsolutePath();
             if (!Files.exists(path)) {
@@ -42,7 +42,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
             if (!Files.isDirectory(path)) {
                 return new FetchedBackup(path, from, false);
             }
-            String name = newest(new Places(clock).at(path.toString(), access), from);
+            String name = newest(new BackupTargetResolver(clock).at(path.toString(), access), from);
             return new FetchedBackup(path.resolve(name), name, false);
         } catch (IOException e) {
             throw failed(from, String.valueOf(e.getMessage()));
@@ -53,16 +53,16 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
     }
 
     private static FetchedBackup download(
-            String from, Optional<Access> access, Path near, Places places)
+            String from, Optional<S3Credentials> access, Path near, BackupTargetResolver resolver)
             throws IOException, InterruptedException {
         int slash = from.lastIndexOf('/');
         String last = from.substring(slash + 1);
         boolean one = ArchiveName.parse(last).isPresent();
-        Place place = places.at(one ? from.substring(0, slash) : from, access);
-        String name = one ? last : newest(place, from);
+        BackupTarget target = resolver.at(one ? from.substring(0, slash) : from, access);
+        String name = one ? last : newest(target, from);
         Path file = Files.createTempFile(there(near), ".covey-", ".backup");
         try {
-            place.get(name, file);
+            target.get(name, file);
             return new FetchedBackup(file, name, true);
         } catch (IOException | InterruptedException | RuntimeException e) {
             Files.deleteIfExists(file);
@@ -79,9 +79,9 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         return above == null ? Path.of("/") : above;
     }
 
-    private static String newest(Place place, String from)
+    private static String newest(BackupTarget target, String from)
             throws IOException, InterruptedException {
-        return SavedFiles.in(place).stream()
+        return BackupLister.in(target).stream()
                 .findFirst()
                 .map(file -> file.name().toString())
                 .orElseThrow(() -> failed(from, "there is none"));

@@ -5,9 +5,9 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
 import dev.covey.kv.KeySpace;
-import dev.covey.master.backup.archive.Archive;
+import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.master.recovery.NewEpoch;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
@@ -39,7 +39,7 @@ import java.util.Set;
 public record Restoration(DataDirectory directory, InstantSource clock, IdGenerator ids) {
 
     /** Restores the backup; erases the directory on failure. */
-    public NodeFile restore(Archive archive, NodePlan plan) {
+    public NodeFile restore(BackupArchive archive, NodePlan plan) {
         directory.checkEmpty();
         try {
             directory.prepare();
@@ -58,7 +58,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, IdGenera
     }
 
     /** Returns the public address of the master that wrote the backup. */
-    public static String formerAddress(Archive archive) {
+    public static String formerAddress(BackupArchive archive) {
         return resources(archive.state())
                 .require(Type.NODE, archive.origin().node())
                 .spec()
@@ -71,7 +71,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, IdGenera
 
     /** Combines the old node's identity with this machine's addresses. */
     private static NodeFile node(
-            Archive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
+            BackupArchive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
         String cluster =
                 resources(archive.state()).list(Type.OWN_CLUSTER).stream()
                         .findFirst()
@@ -93,7 +93,7 @@ public record Restoration(DataDirectory directory, InstantSource clock, IdGenera
                 false);
     }
 
-    private P256Key identity(Archive archive, NodeFile node) {
+    private P256Key identity(BackupArchive archive, NodeFile node) {
         IdentityDirectory identities = new IdentityDirectory(directory.pki());
         P256Key key = identities.key();
         var order =
@@ -105,8 +105,8 @@ public record Restoration(DataDirectory directory, InstantSource clock, IdGenera
         return key;
     }
 
-    private KeySpace state(Archive archive, NodeFile node, String keyPin) {
-        Recovery recovery = recovery(archive, node);
+    private KeySpace state(BackupArchive archive, NodeFile node, String keyPin) {
+        RecoveryRecord recovery = recovery(archive, node);
         String source =
                 "the backup of %s on '%s'"
                         .formatted(
@@ -144,19 +144,19 @@ public record Restoration(DataDirectory directory, InstantSource clock, IdGenera
                 .toList();
     }
 
-    private Recovery recovery(Archive archive, NodeFile node) {
+    private RecoveryRecord recovery(BackupArchive archive, NodeFile node) {
         Resources resources = resources(archive.state());
         KeySpaceView view = new KeySpaceView(archive.state());
 
-        return new Recovery(
+        return new RecoveryRecord(
                 view.incarnation() + 1,
                 clock.instant(),
                 "root@" + node.name(),
                 node.nodeId(),
                 node.name(),
                 Candidate.of(resources, node.nodeId()).stream()
-                        .map(lost -> new Recovery.Lost(lost.id(), lost.name()))
+                        .map(lost -> new RecoveryRecord.Lost(lost.id(), lost.name()))
                         .toList(),
-                new Recovery.Had(view.revision(), view.revision()));
+                new RecoveryRecord.LogPosition(view.revision(), view.revision()));
     }
 }

@@ -5,7 +5,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Home;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.recovery.NewEpoch;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -70,16 +70,16 @@ public record Succession(DataDirectory directory) {
         SecretFile.delete(marker());
     }
 
-    private static NewEpoch epoch(Recovery recovery, IdGenerator ids) {
+    private static NewEpoch epoch(RecoveryRecord recovery, IdGenerator ids) {
         String source = "what master '%s' had".formatted(recovery.name());
         return new NewEpoch(recovery, "quorum.recover", "quorum_recovered", source, ids);
     }
 
-    private static Recovery recovery(
+    private static RecoveryRecord recovery(
             RecoveryPlan plan, OfflineStore.Contents survivor, Instant now) {
         NodeFile node = plan.node();
 
-        return new Recovery(
+        return new RecoveryRecord(
                 plan.next(),
                 now,
                 "root@" + node.name(),
@@ -87,9 +87,9 @@ public record Succession(DataDirectory directory) {
                 node.name(),
                 plan.others().stream()
                         .map(other -> other.candidate())
-                        .map(lost -> new Recovery.Lost(lost.id(), lost.name()))
+                        .map(lost -> new RecoveryRecord.Lost(lost.id(), lost.name()))
                         .toList(),
-                new Recovery.Had(survivor.committed(), survivor.keys().revision()));
+                new RecoveryRecord.LogPosition(survivor.committed(), survivor.keys().revision()));
     }
 
     private ProblemException unusable(IOException e) {

@@ -1,11 +1,11 @@
 package dev.covey.dist.unjoined;
 
-import dev.covey.master.api.door.Hardening;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Problems;
-import dev.covey.master.api.http.Refusals;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.door.SecurityHeaders;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ProblemResponses;
+import dev.covey.master.api.http.HttpErrors;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Handles HTTP requests on a machine that has not joined a cluster. The static join page and the
  * health probes are public; everything else needs the machine's code. Thread-safe.
  */
-final class PageDoor implements Function<Request, Response> {
+final class PageDoor implements Function<ApiRequest, ApiResponse> {
 
     /** The header that carries the code in requests without a body. */
     static final String CODE = "Covey-Code";
@@ -55,21 +55,21 @@ final class PageDoor implements Function<Request, Response> {
     }
 
     @Override
-    public Response apply(Request request) {
-        Response response;
+    public ApiResponse apply(ApiRequest request) {
+        ApiResponse response;
         try {
             response = answer(request);
         } catch (ProblemException e) {
-            response = Problems.response(e.problem());
+            response = ProblemResponses.response(e.problem());
         } catch (RuntimeException e) {
             LOG.error("a request to the page failed", e);
-            response = Problems.internal();
+            response = ProblemResponses.internal();
         }
-        Response hardened = Hardening.of(response);
-        return request.method() == Method.HEAD ? hardened.withoutBody() : hardened;
+        ApiResponse hardened = SecurityHeaders.of(response);
+        return request.method() == RequestMethod.HEAD ? hardened.withoutBody() : hardened;
     }
 
-    private Response answer(Request request) {
+    private ApiResponse answer(ApiRequest request) {
         return switch (request.target().path()) {
             case "/healthz", "/livez" -> read(request, status(200, "ok"));
             case "/readyz" -> read(request, status(503, "unjoined"));
@@ -81,37 +81,37 @@ final class PageDoor implements Function<Request, Response> {
                 sameSite(request);
                 code.check(request.header(CODE).orElse(""), request.peer().address());
                 request.markAuthenticated();
-                yield read(request, Response.json(state()));
+                yield read(request, ApiResponse.json(state()));
             }
             case "/join" -> join(request);
-            default -> throw Refusals.noSuchPath();
+            default -> throw HttpErrors.noSuchPath();
         };
     }
 
-    private static Response status(int status, String word) {
-        return Response.json(status, Json.object().put("status", word));
+    private static ApiResponse status(int status, String word) {
+        return ApiResponse.json(status, Json.object().put("status", word));
     }
 
-    private static Response read(Request request, Response response) {
-        if (request.method() != Method.GET && request.method() != Method.HEAD) {
-            throw Refusals.methodNotAllowed("GET, HEAD");
+    private static ApiResponse read(ApiRequest request, ApiResponse response) {
+        if (request.method() != RequestMethod.GET && request.method() != RequestMethod.HEAD) {
+            throw HttpErrors.methodNotAllowed("GET, HEAD");
         }
         return response;
     }
 
-    private Response join(Request request) {
-        if (request.method() != Method.POST) {
-            throw Refusals.methodNotAllowed("POST");
+    private ApiResponse join(ApiRequest request) {
+        if (request.method() != RequestMethod.POST) {
+            throw HttpErrors.methodNotAllowed("POST");
         }
         sameSite(request);
         if (request.number("Content-Length").orElse(0) > LARGEST
                 || request.body().length > LARGEST) {
-            throw Refusals.tooLarge(LARGEST);
+            throw HttpErrors.tooLarge(LARGEST);
         }
         ObjectNode asked = request.json();
         code.check(asked.path("code").asString(""), request.peer().address());
         attempt.begin(JoinString.parse(asked.path("joinString").asString("")));
-        return Response.json(202, state());
+        return ApiResponse.json(202, state());
     }
 
     private ObjectNode state() {
@@ -122,7 +122,7 @@ final class PageDoor implements Function<Request, Response> {
     }
 
     /** Rejects cross-site requests and, to prevent DNS rebinding, unknown host names. */
-    private void sameSite(Request request) {
+    private void sameSite(ApiRequest request) {
         String host = request.header("Host").orElse("").toLowerCase(Locale.ROOT);
         if (!own(host)) {
             throw foreign("an IP address or this machine's name as the host");

@@ -3,10 +3,10 @@ package dev.covey.dist.unjoined;
 import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.preflight.Preflight;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.server.Bounds;
-import dev.covey.master.api.server.HttpServer;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.api.server.EmbeddedHttpServer;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateAuthority;
@@ -42,8 +42,8 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** Low limits, because only one operator is expected. */
-    private static final Bounds BOUNDS =
-            new Bounds(
+    private static final HttpLimits BOUNDS =
+            new HttpLimits(
                     64,
                     8 * 1024,
                     8,
@@ -51,12 +51,12 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
                     Duration.ofSeconds(10),
                     Duration.ofSeconds(10));
 
-    private final HttpServer.Listen listen;
+    private final EmbeddedHttpServer.Listen listen;
     private final Clock clock;
     private final TaskRunner tasks;
     private final String fingerprint;
-    private @Nullable Function<Request, Response> door;
-    private @Nullable HttpServer server;
+    private @Nullable Function<ApiRequest, ApiResponse> door;
+    private @Nullable EmbeddedHttpServer server;
     private boolean closed;
     private @Nullable Problem lost;
 
@@ -86,7 +86,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
                         HttpsTrustManager.ofServers(() -> none, clock));
         this.fingerprint = X509Fingerprint.of(shown.certificate());
         this.listen =
-                new HttpServer.Listen(
+                new EmbeddedHttpServer.Listen(
                         plan.listen(), plan.ports().https(), Optional.of(tls), BOUNDS);
     }
 
@@ -96,17 +96,17 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     }
 
     /** Starts listening; throws if the port is in use. */
-    synchronized void open(Function<Request, Response> answers) {
+    synchronized void open(Function<ApiRequest, ApiResponse> answers) {
         if (!Preflight.free(listen.host(), listen.port())) {
             throw new ProblemException(taken());
         }
         door = answers;
-        server = HttpServer.start(listen, answers, clock, tasks);
+        server = EmbeddedHttpServer.start(listen, answers, clock, tasks);
     }
 
     @Override
     public synchronized void leave() {
-        HttpServer here = server;
+        EmbeddedHttpServer here = server;
         server = null;
         if (here != null) {
             here.close();
@@ -116,7 +116,7 @@ final class PagePort implements Joining.Tenant, AutoCloseable {
     @Override
     public synchronized void comeBack() {
         long since = clock.nanos();
-        Function<Request, Response> answers = door;
+        Function<ApiRequest, ApiResponse> answers = door;
         while (!closed && server == null && answers != null) {
             try {
                 open(answers);

@@ -1,6 +1,6 @@
 package dev.covey.dist.unjoined;
 
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,8 +25,8 @@ final class PageText {
                         + " require-trusted-types-for 'script'";
     }
 
-    Response answer() {
-        return Response.of(200, "text/html; charset=utf-8", page)
+    ApiResponse answer() {
+        return ApiResponse.of(200, "text/html; charset=utf-8", page)
                 .with("Content-Security-Policy", policy)
                 .with("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
                 .with("Cross-Origin-Opener-Policy", "same-origin");

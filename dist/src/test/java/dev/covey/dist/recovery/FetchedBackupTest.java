@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.backup.s3.Access;
+import dev.covey.master.backup.s3.S3Credentials;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,10 +69,10 @@ class FetchedBackupTest {
 
     private FetchedBackup fetch(String from) {
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        Access access = new Access(endpoint, "us-east-1", "id", "secret");
+        S3Credentials credentials = new S3Credentials(endpoint, "us-east-1", "id", "secret");
         return FetchedBackup.of(
                 from,
-                Optional.of(access),
+                Optional.of(credentials),
                 disk.resolve("not/there/yet"),
                 InstantSource.fixed(Scene.NOW));
     }

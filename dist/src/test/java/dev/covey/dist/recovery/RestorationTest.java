@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.master.backup.archive.Archive;
+import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
@@ -48,10 +48,10 @@ class RestorationTest {
 
     @TempDir Path disk;
 
-    private static Archive archive() {
+    private static BackupArchive archive() {
         MasterKeys keys = MasterKeys.generate(Scene.CLUSTER, Scene.NOW, IDS::secret);
-        return new Archive(
-                new Archive.Origin(Scene.CLUSTER, "m3", Scene.NOW, "0.1.0"),
+        return new BackupArchive(
+                new BackupArchive.Origin(Scene.CLUSTER, "m3", Scene.NOW, "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
                 Scene.state());
@@ -64,7 +64,7 @@ class RestorationTest {
     @Test
     void theMachineIsTheOldMasterWithANewKeyAndANewAddress() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
-        Archive archive = archive();
+        BackupArchive archive = archive();
         NodeFile node = into(directory).restore(archive, PLAN);
         assertThat(node.nodeId()).isEqualTo("m3");
         assertThat(directory.node()).hasValue(node);

@@ -3,7 +3,7 @@ package dev.covey.dist.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
@@ -80,12 +80,12 @@ class SuccessionTest {
     void theDatabaseSaysWhoWasLeftOutsideAndWhatTheSurvivorHad() {
         Path _ = recover();
         KeySpaceView view = new KeySpaceView(now().keys());
-        Recovery recovery = Recovery.without(view, "m1").orElseThrow();
+        RecoveryRecord recovery = RecoveryRecord.without(view, "m1").orElseThrow();
         assertThat(recovery.incarnation()).isEqualTo(2);
-        assertThat(recovery.words("m1"))
+        assertThat(recovery.explanation("m1"))
                 .contains("master 'm3' began epoch 2 at 2031-01-01T03:00:00Z without this master");
-        assertThat(recovery.words("w9")).contains("joined after the recovered state");
-        assertThat(Recovery.without(view, "w1")).isEmpty();
+        assertThat(recovery.explanation("w9")).contains("joined after the recovered state");
+        assertThat(RecoveryRecord.without(view, "w1")).isEmpty();
         assertThat(recovery.had().last()).isBetween(Scene.state().revision(), LEAP);
     }
 

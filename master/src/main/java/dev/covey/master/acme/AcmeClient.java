@@ -20,7 +20,7 @@ import org.shredzone.acme4j.exception.AcmeException;
 final class AcmeClient {
 
     /** Timeout for each step on the ACME server. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
 
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
@@ -36,7 +36,7 @@ final class AcmeClient {
     record Issued(String chain, P256Key key) {}
 
     /** An HTTP-01 challenge: the domain name, the token and the expected response. */
-    record Question(String name, String token, String answer) {}
+    record HttpChallenge(String name, String token, String answer) {}
 
     /** Creates a certificate order for these domain names. */
     Order order(List<String> names) {
@@ -67,7 +67,7 @@ final class AcmeClient {
     /** An order in progress. */
     final class Order {
         private final org.shredzone.acme4j.Order order;
-        private final List<Question> questions = new ArrayList<>();
+        private final List<HttpChallenge> challenges = new ArrayList<>();
         private final List<Authorization> open = new ArrayList<>();
 
         private Order(org.shredzone.acme4j.Order order) {
@@ -75,8 +75,8 @@ final class AcmeClient {
             for (Authorization each : order.getAuthorizations()) {
                 if (each.getStatus() == Status.PENDING) {
                     Http01Challenge challenge = challenge(each);
-                    questions.add(
-                            new Question(
+                    challenges.add(
+                            new HttpChallenge(
                                     each.getIdentifier().getDomain(),
                                     challenge.getToken(),
                                     challenge.getAuthorization()));
@@ -96,19 +96,19 @@ final class AcmeClient {
                                                     + authorization.getIdentifier().getDomain()));
         }
 
-        /** Returns the challenges that must be served before {@link #prove()} is called. */
-        List<Question> questions() {
-            return questions;
+        /** Returns the challenges that must be served before {@link #validate()} is called. */
+        List<HttpChallenge> challenges() {
+            return challenges;
         }
 
         /** Triggers the challenges and waits for the ACME server to validate them. */
-        void prove() throws InterruptedException {
+        void validate() throws InterruptedException {
             try {
                 for (Authorization each : open) {
                     challenge(each).trigger();
                 }
                 for (Authorization each : open) {
-                    if (each.waitForCompletion(PATIENCE) != Status.VALID) {
+                    if (each.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
                         throw failed(
                                 "to get an answer at http://%s/"
                                         .formatted(each.getIdentifier().getDomain()),
@@ -126,11 +126,11 @@ final class AcmeClient {
         }
 
         /** Gets the certificate. */
-        Issued take() throws InterruptedException {
+        Issued fetchCertificate() throws InterruptedException {
             P256Key key = P256Key.generate();
             try {
                 order.execute(pair(key));
-                if (order.waitForCompletion(PATIENCE) != Status.VALID) {
+                if (order.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
                     throw failed(
                             "to issue the certificate",
                             order.getError().map(AcmeClient::detail).orElse("no"));

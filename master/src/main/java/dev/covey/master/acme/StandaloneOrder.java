@@ -15,9 +15,9 @@ public record StandaloneOrder(AcmeSettings settings, P256Key account, String nam
      */
     public String run(BiConsumer<String, String> publish) throws InterruptedException {
         AcmeClient.Order order = new AcmeClient(settings, account).order(List.of(name));
-        order.questions().forEach(question -> publish.accept(question.token(), question.answer()));
-        order.prove();
-        AcmeClient.Issued issued = order.take();
+        order.challenges().forEach(challenge -> publish.accept(challenge.token(), challenge.answer()));
+        order.validate();
+        AcmeClient.Issued issued = order.fetchCertificate();
         return issued.chain() + issued.key().pem();
     }
 }

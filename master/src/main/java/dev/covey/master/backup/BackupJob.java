@@ -1,11 +1,11 @@
 package dev.covey.master.backup;
 
-import dev.covey.master.backup.archive.Archive;
+import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.master.backup.archive.ArchiveName;
-import dev.covey.master.backup.place.Place;
-import dev.covey.master.backup.record.SaveRecord;
-import dev.covey.master.command.Seals;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.backup.place.BackupTarget;
+import dev.covey.master.backup.record.BackupHistory;
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
@@ -31,13 +31,13 @@ import java.util.function.Supplier;
  * in the place of the backups is whole or not there. It holds every write that was answered before
  * it began.
  */
-public final class BackupJob implements Job {
+public final class BackupJob implements OperationJob {
 
     private static final String WRITE = "Write the backup";
     private static final String STORE = "Store it";
     private static final String TIDY = "Delete old backups";
 
-    private final Ports ports;
+    private final Dependencies dependencies;
 
     /** Serializes backups, which share one staging file. */
     private final Semaphore turn = new Semaphore(1);
@@ -48,12 +48,12 @@ public final class BackupJob implements Job {
      * @param contents supplies the current state to back up
      * @param disk local directory for the staging file
      */
-    public record Ports(
-            Supplier<Archive> contents, Path disk, Places places, Seals seals, RandomSource random) {}
+    public record Dependencies(
+            Supplier<BackupArchive> contents, Path disk, BackupTargetResolver places, StoreSealer seals, RandomSource random) {}
 
     /** Creates the job. */
-    public BackupJob(Ports ports) {
-        this.ports = ports;
+    public BackupJob(Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
@@ -87,23 +87,23 @@ public final class BackupJob implements Job {
         BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
         String row = cluster.key().specRow();
         Optional<String> elsewhere =
-                Optional.ofNullable(context.spec().parameters().get(SaveRecord.ELSEWHERE));
+                Optional.ofNullable(context.spec().parameters().get(BackupHistory.ELSEWHERE));
         String to = elsewhere.orElse(schedule.to());
-        Place place = ports.places().at(to, schedule, row, ports.seals());
+        BackupTarget target = dependencies.places().at(to, schedule, row, dependencies.seals());
         String passphrase =
-                ports.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase());
+                dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase());
         context.stage(WRITE);
-        Archive archive = ports.contents().get();
+        BackupArchive archive = dependencies.contents().get();
         ArchiveName name = ArchiveName.of(archive.origin().cluster(), archive.origin().savedAt());
-        Path file = ports.disk().resolve("backup.new");
+        Path file = dependencies.disk().resolve("backup.new");
         try {
             write(archive, file, passphrase);
             long bytes = Files.size(file);
             context.stage(STORE);
-            place.put(name.toString(), file);
+            target.put(name.toString(), file);
             context.stage(TIDY);
             if (elsewhere.isEmpty()) {
-                tidy(context, place, name, schedule.keep());
+                tidy(context, target, name, schedule.keep());
             }
             return "%s in %s, %d bytes".formatted(name, to, bytes);
         } catch (IOException e) {
@@ -113,25 +113,25 @@ public final class BackupJob implements Job {
         }
     }
 
-    private void write(Archive archive, Path file, String passphrase) throws IOException {
+    private void write(BackupArchive archive, Path file, String passphrase) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(
                 file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        archive.write(file, passphrase, ports.random());
+        archive.write(file, passphrase, dependencies.random());
     }
 
     /** Deletes old backups. A failure here does not fail the new backup. */
-    private static void tidy(JobContext context, Place place, ArchiveName newest, int keep)
+    private static void tidy(JobContext context, BackupTarget target, ArchiveName newest, int keep)
             throws InterruptedException {
         try {
             List<ArchiveName> own =
-                    SavedFiles.in(place).stream()
-                            .map(SavedFiles.SavedFile::name)
+                    BackupLister.in(target).stream()
+                            .map(BackupLister.SavedFile::name)
                             .filter(name -> name.cluster().equals(newest.cluster()))
                             .toList();
             for (ArchiveName old : own.subList(Math.min(keep, own.size()), own.size())) {
-                place.delete(old.toString());
+                target.delete(old.toString());
                 context.log("deleted " + old);
             }
         } catch (IOException e) {

@@ -19,13 +19,13 @@ public interface Command {
      * Validates the command and plans its changes. Rejects it by throwing {@link
      * dev.covey.model.ProblemException}.
      */
-    Drafted draft(Moment moment);
+    CommandPlan plan(CommandContext context);
 
     /**
      * Returns a key under which commands run one at a time, because they would conflict on the same
      * row.
      */
-    default Optional<String> lane() {
+    default Optional<String> serializationKey() {
         return Optional.empty();
     }
 

@@ -3,7 +3,7 @@
  * transaction.
  *
  * <p>A {@link dev.covey.master.command.Command} is pure, so {@link
- * dev.covey.master.command.Commands} can plan it again on a fresh view after a conflict. A command
+ * dev.covey.master.command.CommandRunner} can plan it again on a fresh view after a conflict. A command
  * that may have been applied is never retried automatically.
  */
 @NullMarked

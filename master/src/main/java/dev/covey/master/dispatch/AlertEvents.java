@@ -19,16 +19,16 @@ final class AlertEvents {
 
     private static final int EVENTS_PER_HOUR = 6;
 
-    private final Room room;
+    private final DispatchContext context;
     private final EventLimiter events;
 
-    AlertEvents(Room room) {
-        this.room = room;
-        this.events = new EventLimiter(room, EVENTS_PER_HOUR);
+    AlertEvents(DispatchContext context) {
+        this.context = context;
+        this.events = new EventLimiter(context, EVENTS_PER_HOUR);
     }
 
     /** Stores a report's alerts in the session and writes an event for each change. */
-    void update(Session session, StatusReport report) {
+    void update(AgentSession session, StatusReport report) {
         Map<Cause, HostAlert> current = new EnumMap<>(Cause.class);
         report.getAlertsList().stream()
                 .limit(16)
@@ -40,7 +40,7 @@ final class AlertEvents {
         List<HostAlert> before = session.alerts;
         session.alerts = List.copyOf(current.values());
         if (!before.equals(session.alerts)) {
-            room.member(session.node()).ifPresent(node -> changed(node, before, current));
+            context.member(session.node()).ifPresent(node -> changed(node, before, current));
         }
     }
 

@@ -22,29 +22,29 @@ final class DuplicateDetector {
     /** An agent ends its session by itself after a shorter silence than this. */
     private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
-    private static final int MOST_ADDRESSES = 64;
+    private static final int MAX_ADDRESSES = 64;
 
-    private final Room room;
+    private final DispatchContext context;
     private final EventLimiter events;
 
-    DuplicateDetector(Room room) {
-        this.room = room;
-        this.events = new EventLimiter(room, 1);
+    DuplicateDetector(DispatchContext context) {
+        this.context = context;
+        this.events = new EventLimiter(context, 1);
     }
 
     /** Returns whether a new session may open; otherwise it refuses the session. */
-    boolean admit(Session session, Register register, Resource<NodeSpec, NodeStatus> node) {
+    boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
         List<String> addresses =
-                register.getAddressesList().stream().limit(MOST_ADDRESSES).toList();
+                register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
         session.bootId = register.getBootId();
         session.hasNodeAddress =
                 node.spec().links().stream()
                         .anyMatch(link -> addresses.contains(canonical(link.address())));
-        Session first = room.sessions().of(node.id()).filter(Session::isOpen).orElse(null);
+        AgentSession first = context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
         if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {
             return true;
         }
-        long since = first.contestedSince(session.bootId, room.now().getAsLong());
+        long since = first.contestedSince(session.bootId, context.now().getAsLong());
         if (first.heard - since > SILENCE_NANOS) {
             refuseCopy(
                     session,
@@ -63,9 +63,9 @@ final class DuplicateDetector {
         return false;
     }
 
-    private boolean yields(Session first, Session second) {
+    private boolean yields(AgentSession first, AgentSession second) {
         return first.hasNodeAddress == second.hasNodeAddress
-                ? room.now().getAsLong() - first.heard > SILENCE_NANOS
+                ? context.now().getAsLong() - first.heard > SILENCE_NANOS
                 : second.hasNodeAddress;
     }
 
@@ -73,7 +73,7 @@ final class DuplicateDetector {
         return IpAddress.is(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
     }
 
-    private void refuseCopy(Session copy, Resource<NodeSpec, NodeStatus> node, String address) {
+    private void refuseCopy(AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
         String message =
                 "Node '%s' already runs on another machine; this one has a copy of its disk."
                         .formatted(node.name());

@@ -12,24 +12,24 @@ final class EventLimiter {
 
     private record Window(long since, int events) {}
 
-    private final Room room;
+    private final DispatchContext context;
     private final int perHour;
     private final Map<String, Window> windows = new HashMap<>();
 
-    EventLimiter(Room room, int perHour) {
-        this.room = room;
+    EventLimiter(DispatchContext context, int perHour) {
+        this.context = context;
         this.perHour = perHour;
     }
 
     /** Writes the event, or drops it if its subject has had too many with this reason. */
     void write(EventSpec event) {
-        long now = room.now().getAsLong();
+        long now = context.now().getAsLong();
         windows.values().removeIf(window -> now - window.since() > WINDOW.toNanos());
         String key = event.subject() + " " + event.reason();
         Window window = windows.getOrDefault(key, new Window(now, 0));
         if (window.events() < perHour) {
             windows.put(key, new Window(window.since(), window.events() + 1));
-            room.event(event);
+            context.event(event);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.LongPredicate;
 
 /** Accumulates one node's uncommitted VPN traffic and deduplicates its batches. Not thread-safe. */
 final class NodeLedger {
-    private static final long MOST_BYTES_A_BATCH = 1L << 45;
+    private static final long MAX_BYTES_A_BATCH = 1L << 45;
 
     /** Bytes of one user. */
     static final class Sum {
@@ -25,7 +25,7 @@ final class NodeLedger {
     }
 
     /** The result of adding a batch. */
-    enum Taken {
+    enum BatchResult {
         COUNTED,
         COUNTED_AFTER_GAP,
         KNOWN_ALREADY
@@ -76,10 +76,10 @@ final class NodeLedger {
     }
 
     /** Adds a batch unless it was added before. Bytes of users who are not known are left out. */
-    Taken take(UsageBatch batch, int coefficientMilli, LongPredicate known, long nanos) {
+    BatchResult take(UsageBatch batch, int coefficientMilli, LongPredicate known, long nanos) {
         String epoch = batch.getCoreEpoch();
         if (summed.covers(epoch, batch.getSeq())) {
-            return Taken.KNOWN_ALREADY;
+            return BatchResult.KNOWN_ALREADY;
         }
         boolean next = summed.precedes(epoch, batch.getSeq());
         long total = 0;
@@ -94,11 +94,11 @@ final class NodeLedger {
         }
         summed = summed.with(epoch, batch.getSeq(), total);
         since = Math.min(since, nanos);
-        return next && !batch.getGap() ? Taken.COUNTED : Taken.COUNTED_AFTER_GAP;
+        return next && !batch.getGap() ? BatchResult.COUNTED : BatchResult.COUNTED_AFTER_GAP;
     }
 
     private static long clamp(long bytes) {
-        return Math.clamp(bytes, 0, MOST_BYTES_A_BATCH);
+        return Math.clamp(bytes, 0, MAX_BYTES_A_BATCH);
     }
 
     /** The bytes of a user times the coefficient of their node. */

@@ -33,14 +33,14 @@ final class ProbeCoordinator {
     /** Agents give up on a probe after 7 seconds and report with their next heartbeat. */
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    private final Room room;
+    private final DispatchContext context;
     private final ProbeHysteresis hysteresis = new ProbeHysteresis();
     private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of());
     private long rounds;
     private long nextRoundAt = Long.MIN_VALUE;
 
-    ProbeCoordinator(Room room) {
-        this.room = room;
+    ProbeCoordinator(DispatchContext context) {
+        this.context = context;
     }
 
     /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
@@ -50,7 +50,7 @@ final class ProbeCoordinator {
         return new UUID(hash.getLong(), hash.getLong()).toString();
     }
 
-    void reported(Session session, ProbeReport report) {
+    void reported(AgentSession session, ProbeReport report) {
         round.record(session.node(), report);
     }
 
@@ -60,15 +60,15 @@ final class ProbeCoordinator {
             return;
         }
         nextRoundAt = now + INTERVAL.toNanos();
-        Resources resources = room.resources();
+        Resources resources = context.resources();
         Map<String, ProbeVerdict> changed = hysteresis.advance(round);
-        changed.forEach((id, verdict) -> room.reports().write(verdict.change(id)));
+        changed.forEach((id, verdict) -> context.reports().write(verdict.change(id)));
         for (StoreRow row : resources.view().list(ProbeVerdict.PREFIX)) {
             if (resources
                     .get(Type.INBOUND, row.id())
                     .filter(ProbeCoordinator::isEnabled)
                     .isEmpty()) {
-                room.reports().write(new RowMutation.Delete(row.key()));
+                context.reports().write(new RowMutation.Delete(row.key()));
             }
         }
         Map<String, String> workers = workers();
@@ -77,7 +77,7 @@ final class ProbeCoordinator {
                         ++rounds,
                         workers.isEmpty() ? List.of() : inbounds(resources, changed),
                         workers);
-        for (Session session : room.sessions().open()) {
+        for (AgentSession session : context.sessions().open()) {
             round.request(session.node())
                     .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
         }
@@ -88,9 +88,9 @@ final class ProbeCoordinator {
     }
 
     private Map<String, String> workers() {
-        return room.sessions().open().stream()
+        return context.sessions().open().stream()
                 .filter(session -> session.probes)
-                .flatMap(session -> room.member(session.node()).stream())
+                .flatMap(session -> context.member(session.node()).stream())
                 .filter(node -> node.spec().worker())
                 .collect(Collectors.toMap(Resource::id, node -> node.spec().publicAddress()));
     }
@@ -113,9 +113,9 @@ final class ProbeCoordinator {
 
     private Optional<ProbeTarget> target(Resource<InboundSpec, InboundStatus> inbound) {
         InboundSpec spec = inbound.spec();
-        NodeSet.Thing assigned =
-                room.catalog().node(spec.node()).things().get(inbound.key().toString());
-        Optional<String> host = room.member(spec.node()).map(node -> node.spec().publicAddress());
+        NodeAssignments.AssignedItem assigned =
+                context.catalog().node(spec.node()).items().get(inbound.key().toString());
+        Optional<String> host = context.member(spec.node()).map(node -> node.spec().publicAddress());
         if (assigned == null || host.isEmpty()) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 /**
  * The active master's side of the agent protocol.
  *
- * <p>{@link dev.covey.master.dispatch.Dispatch} is a step machine that runs for one leader term. It
+ * <p>{@link dev.covey.master.dispatch.AgentDispatcher} is a step machine that runs for one leader term. It
  * computes each node's assignments, sends a full set and then deltas, stores reports, commits
  * traffic exactly once, and acknowledges heartbeats only after confirming leadership.
  *

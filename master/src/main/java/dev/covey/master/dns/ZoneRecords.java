@@ -48,7 +48,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
             case MASTERS -> Optional.of(of(node -> node.spec().master()));
             case "active" -> Optional.of(of(node -> active.equals(Optional.of(node.id()))));
             default ->
-                    Stream.of(of(node -> is(node, label)), of(fronts(label)))
+                    Stream.of(of(node -> is(node, label)), of(loadBalancerNodes(label)))
                             .filter(found -> !found.isEmpty())
                             .findFirst();
         };
@@ -58,7 +58,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
         return resource.name().toLowerCase(Locale.ROOT).equals(label);
     }
 
-    private Predicate<Resource<NodeSpec, NodeStatus>> fronts(String label) {
+    private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
         Set<String> nodes =
                 resources.list(Type.CLUSTER).stream()
                         .filter(cluster -> cluster.spec().elastic().isPresent())

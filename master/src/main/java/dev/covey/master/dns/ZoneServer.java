@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the cluster's DNS zone, with one listener for each link so that replies come from the
- * queried address. {@link #look} is for one thread.
+ * queried address. {@link #reconcile} is for one thread.
  */
 public final class ZoneServer implements AutoCloseable {
 
@@ -32,12 +32,12 @@ public final class ZoneServer implements AutoCloseable {
     private final String self;
     private final TaskRunner threads;
     private final Clock clock;
-    private final List<ZoneDoor> doors = new ArrayList<>();
-    private Optional<Place> served = Optional.empty();
+    private final List<DnsListener> listeners = new ArrayList<>();
+    private Optional<Binding> served = Optional.empty();
     private String trouble = "";
 
     /** A zone and the addresses it is served on. */
-    private record Place(DnsZone zone, Set<String> addresses) {}
+    private record Binding(DnsZone zone, Set<String> addresses) {}
 
     /** Creates the DNS server of the node {@code self}. */
     public ZoneServer(Store store, String self, TaskRunner threads, Clock clock) {
@@ -48,8 +48,8 @@ public final class ZoneServer implements AutoCloseable {
     }
 
     /** Starts, stops or rebinds the listeners to match the current settings. */
-    public synchronized void look() {
-        Optional<Place> wanted = wanted();
+    public synchronized void reconcile() {
+        Optional<Binding> wanted = wanted();
         if (wanted.equals(served)) {
             return;
         }
@@ -70,21 +70,21 @@ public final class ZoneServer implements AutoCloseable {
         }
     }
 
-    private void open(Place place) throws IOException {
-        for (String address : place.addresses()) {
+    private void open(Binding binding) throws IOException {
+        for (String address : binding.addresses()) {
             InetSocketAddress at =
-                    new InetSocketAddress(InetAddress.getByName(address), place.zone().port());
-            doors.add(new ZoneDoor(at, this::answer, threads, clock));
+                    new InetSocketAddress(InetAddress.getByName(address), binding.zone().port());
+            listeners.add(new DnsListener(at, this::answer, threads, clock));
         }
     }
 
-    private Optional<Place> wanted() {
+    private Optional<Binding> wanted() {
         Resources resources = new Resources(store.view());
         Set<String> addresses =
                 resources.get(Type.NODE, self).stream()
                         .flatMap(node -> node.spec().links().stream().map(NodeLink::address))
                         .collect(Collectors.toSet());
-        return zone(resources).map(zone -> new Place(zone, addresses));
+        return zone(resources).map(zone -> new Binding(zone, addresses));
     }
 
     private static Optional<DnsZone> zone(Resources resources) {
@@ -99,7 +99,7 @@ public final class ZoneServer implements AutoCloseable {
         return zone(resources)
                 .flatMap(
                         zone ->
-                                new Answers(
+                                new AuthoritativeResponder(
                                                 zone.name(),
                                                 new ZoneRecords(resources, active),
                                                 resources.view().revision())
@@ -108,14 +108,14 @@ public final class ZoneServer implements AutoCloseable {
 
     /** Throws if another process uses the port on this machine. */
     public synchronized void check(int port) {
-        if (served.filter(place -> place.zone().port() == port).isPresent()) {
+        if (served.filter(binding -> binding.zone().port() == port).isPresent()) {
             return;
         }
         List<NodeLink> links = new Resources(store.view()).require(Type.NODE, self).spec().links();
         for (NodeLink link : links) {
             try {
                 InetAddress address = InetAddress.getByName(link.address());
-                ZoneDoor.tryOut(new InetSocketAddress(address, port));
+                DnsListener.tryOut(new InetSocketAddress(address, port));
             } catch (IOException e) {
                 throw new ProblemException(
                         new Problem.Conflict(
@@ -128,8 +128,8 @@ public final class ZoneServer implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        doors.forEach(ZoneDoor::close);
-        doors.clear();
+        listeners.forEach(DnsListener::close);
+        listeners.clear();
         served = Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.errand;
 
 import dev.covey.master.command.instances.StartSnapshot;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Creates an image from an instance's disk on a worker. An interrupted snapshot starts over. */
-public record SnapshotJob(Parcels parcels) implements Job {
+public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
 
     private static final String SAVE = "Save its disk on its worker";
 
@@ -26,7 +26,7 @@ public record SnapshotJob(Parcels parcels) implements Job {
 
     @Override
     public List<String> stages() {
-        return List.of(SAVE, Parcels.STAGE);
+        return List.of(SAVE, ImageReceiver.STAGE);
     }
 
     @Override

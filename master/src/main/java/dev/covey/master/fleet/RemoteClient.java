@@ -41,7 +41,7 @@ public final class RemoteClient {
     /** Retries once, as a pooled connection may be stale. The request id makes this safe. */
     private static final int ROUNDS = 2;
 
-    private static final int LONGEST_REASON = 200;
+    private static final int MAX_REASON = 200;
 
     private final InstantSource time;
     private final Executor threads;
@@ -66,35 +66,35 @@ public final class RemoteClient {
     }
 
     /** Tries the cluster's masters in turn and returns the first response. */
-    public Answer ask(Contact contact, Question question) {
+    public RemoteResponse ask(RemoteClusterAccess access, RemoteRequest request) {
         List<String> why = new ArrayList<>();
         boolean sent = false;
         for (int round = 0; round == 0 || (sent && round < ROUNDS); round++) {
             why.clear();
-            for (HostPort address : contact.addresses()) {
+            for (HostPort address : access.addresses()) {
                 try {
-                    return send(contact, address, question);
+                    return send(access, address, request);
                 } catch (HttpConnectTimeoutException
                         | ConnectException
                         | SSLHandshakeException
                         | UnknownHostException e) {
-                    why.add(address + ": " + reason(e, contact));
+                    why.add(address + ": " + reason(e, access));
                 } catch (HttpTimeoutException e) {
-                    throw silent(question, address);
+                    throw silent(request, address);
                 } catch (IOException e) {
                     sent = true;
-                    why.add(address + ": " + reason(e, contact));
+                    why.add(address + ": " + reason(e, access));
                 }
             }
         }
-        throw sent && question.changes()
-                ? new ProblemException(new Problem.Unknown(question.requestId()))
+        throw sent && request.changes()
+                ? new ProblemException(new Problem.Unknown(request.requestId()))
                 : unavailable(String.join("; ", why));
     }
 
     /** Fetches a linked cluster's status. */
-    public Sight look(Contact contact) {
-        return Sight.of(ask(contact, Question.read("/v1/clusters/self")).json(), time.instant());
+    public LinkedClusterSnapshot fetchStatus(RemoteClusterAccess access) {
+        return LinkedClusterSnapshot.of(ask(access, RemoteRequest.read("/v1/clusters/self")).json(), time.instant());
     }
 
     /** Closes the clients for all CAs except these. */
@@ -111,17 +111,17 @@ public final class RemoteClient {
                         });
     }
 
-    private Answer send(Contact contact, HostPort address, Question question) throws IOException {
-        CompletableFuture<HttpResponse<Answer.Content>> coming =
+    private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request) throws IOException {
+        CompletableFuture<HttpResponse<RemoteResponse.Content>> coming =
                 byAuthority
-                        .computeIfAbsent(contact.caDigest(), this::client)
+                        .computeIfAbsent(access.caDigest(), this::client)
                         .sendAsync(
-                                question.request(uri(address, question.path()), contact.token()),
-                                Answer.handler());
+                                request.request(uri(address, request.path()), access.token()),
+                                RemoteResponse.handler());
         try {
-            HttpResponse<Answer.Content> answer =
+            HttpResponse<RemoteResponse.Content> answer =
                     coming.get(longest.toNanos(), TimeUnit.NANOSECONDS);
-            return new Answer(answer.statusCode(), answer.headers()::firstValue, answer.body());
+            return new RemoteResponse(answer.statusCode(), answer.headers()::firstValue, answer.body());
         } catch (TimeoutException e) {
             throw new HttpTimeoutException("no complete response in " + longest.toSeconds() + " s");
         } catch (InterruptedException e) {
@@ -151,10 +151,10 @@ public final class RemoteClient {
         return URI.create("https://" + new HostPort(address, to.port()) + path);
     }
 
-    private static String reason(IOException e, Contact contact) {
+    private static String reason(IOException e, RemoteClusterAccess access) {
         if (TlsContexts.problem(e).filter(p -> p.code().equals("authority_unknown")).isPresent()) {
             return "its CA does not have the SHA-256 digest %s, so nothing was sent"
-                    .formatted(contact.caDigest());
+                    .formatted(access.caDigest());
         }
         String text =
                 switch (e) {
@@ -164,12 +164,12 @@ public final class RemoteClient {
                     default -> "no connection";
                 };
         String whole = TlsContexts.problem(e).map(Problem::message).orElse(text);
-        return whole.length() <= LONGEST_REASON ? whole : whole.substring(0, LONGEST_REASON);
+        return whole.length() <= MAX_REASON ? whole : whole.substring(0, MAX_REASON);
     }
 
-    private static ProblemException silent(Question question, HostPort address) {
-        return question.changes()
-                ? new ProblemException(new Problem.Unknown(question.requestId()))
+    private static ProblemException silent(RemoteRequest request, HostPort address) {
+        return request.changes()
+                ? new ProblemException(new Problem.Unknown(request.requestId()))
                 : unavailable(address + ": the response timed out");
     }
 

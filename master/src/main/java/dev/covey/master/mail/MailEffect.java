@@ -7,7 +7,7 @@ import dev.covey.runtime.control.Effect;
  *
  * @param row the key of the row that stands for it
  */
-public record MailEffect(String row, Letter letter) implements Effect {
+public record MailEffect(String row, EmailMessage letter) implements Effect {
 
     @Override
     public String id() {

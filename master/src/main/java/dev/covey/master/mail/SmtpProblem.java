@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record SmtpProblem(MailSettings settings, String password, String code) {
 
-    private static final int LONGEST_QUOTE = 300;
-    private static final int MOST_CAUSES = 16;
+    private static final int MAX_QUOTE = 300;
+    private static final int MAX_CAUSES = 16;
 
     /** Returns the error for a timeout. */
     static ProblemException tooSlow(MailSettings settings, Duration bound) {
@@ -87,7 +87,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
         for (String secret : List.of(password, code)) {
             clean = secret.isEmpty() ? clean : clean.replace(secret, "•••");
         }
-        return clean.substring(0, Math.min(clean.length(), LONGEST_QUOTE));
+        return clean.substring(0, Math.min(clean.length(), MAX_QUOTE));
     }
 
     /** Returns the per-recipient errors if there are any, or else the root cause. */
@@ -108,7 +108,7 @@ record SmtpProblem(MailSettings settings, String password, String code) {
     /** Returns the cause chain, which includes chained messaging exceptions. */
     private static List<Throwable> causes(Throwable failure) {
         List<Throwable> all = new ArrayList<>();
-        for (Throwable t = failure; t != null && all.size() < MOST_CAUSES; t = t.getCause()) {
+        for (Throwable t = failure; t != null && all.size() < MAX_CAUSES; t = t.getCause()) {
             all.add(t);
         }
         return all;

@@ -1,6 +1,6 @@
 /**
  * Sends confirmation codes and alarms to administrators by email. Controllers plan a {@link
- * dev.covey.master.mail.MailEffect}, and {@link dev.covey.master.mail.Post} delivers it. Only this
+ * dev.covey.master.mail.MailEffect}, and {@link dev.covey.master.mail.EmailSender} delivers it. Only this
  * package uses the mail library.
  */
 @NullMarked

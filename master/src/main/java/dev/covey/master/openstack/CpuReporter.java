@@ -69,14 +69,14 @@ final class CpuReporter {
     }
 
     /** Returns the last complete report on a server's console, however old it is. */
-    static Optional<CpuReport> read(Cloud cloud, String server) {
+    static Optional<CpuReport> read(OpenStackSession session, String server) {
         ObjectNode action = Json.object();
         action.putObject("os-getConsoleOutput").put("length", CONSOLE_LINES);
         String output =
-                cloud.ask(
-                                Component.NOVA,
+                session.ask(
+                                OpenStackService.NOVA,
                                 "POST",
-                                "/servers/" + Cloud.encoded(server) + "/action",
+                                "/servers/" + OpenStackSession.encoded(server) + "/action",
                                 Optional.of(action))
                         .json("output")
                         .path("output")

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Rates are computed here, because {@code rate:mean} is per polling interval, which Gnocchi does
  * not know.
  */
-record GnocchiClient(Cloud cloud) {
+record GnocchiClient(OpenStackSession cloud) {
     private static final Duration LOOK_BACK = Duration.ofMinutes(45);
     private static final int STALE_AFTER_INTERVALS = 3;
     private static final Duration PROCESSING_DELAY = Duration.ofMinutes(1);
@@ -27,7 +27,7 @@ record GnocchiClient(Cloud cloud) {
         return cloud.keystone()
                 .token(cloud.login())
                 .catalogue()
-                .has(Component.GNOCCHI, cloud.login().region());
+                .has(OpenStackService.GNOCCHI, cloud.login().region());
     }
 
     /**
@@ -70,18 +70,18 @@ record GnocchiClient(Cloud cloud) {
     private List<CpuMeasure> measures(String server, Instant start) {
         String path =
                 "/resource/generic/"
-                        + Cloud.encoded(server)
+                        + OpenStackSession.encoded(server)
                         + "/metric/cpu/measures?aggregation=mean&start="
                         + start.getEpochSecond();
-        Reply reply = cloud.ask(Component.GNOCCHI, "GET", path, Optional.empty());
-        if (reply.isMissing()) {
+        OpenStackResponse response = cloud.ask(OpenStackService.GNOCCHI, "GET", path, Optional.empty());
+        if (response.isMissing()) {
             return List.of();
         }
-        if (!reply.isGood()) {
-            throw Trouble.refused(reply.refusal());
+        if (!response.isSuccess()) {
+            throw OpenStackProblems.refused(response.refusal());
         }
         try {
-            return Json.readTree(reply.body())
+            return Json.readTree(response.body())
                     .valueStream()
                     .map(
                             row ->
@@ -92,7 +92,7 @@ record GnocchiClient(Cloud cloud) {
                                             row.path(2).asDouble(Double.NaN)))
                     .toList();
         } catch (DateTimeParseException e) {
-            throw Trouble.strange(reply.who(), "a measure has no valid time");
+            throw OpenStackProblems.unexpectedResponse(response.who(), "a measure has no valid time");
         }
     }
 }

@@ -33,9 +33,9 @@ public final class ServerCpuMonitor {
     }
 
     /** Polls those of the serving instances that are due. Failures are only logged. */
-    void poll(Cloud cloud, StackOrder order, Set<String> serving) {
+    void poll(OpenStackSession session, DesiredStack order, Set<String> serving) {
         clusters.computeIfAbsent(order.owner(), _ -> new StackCpuPoller(order.name(), clock, time))
-                .poll(cloud, serving);
+                .poll(session, serving);
     }
 
     void forget(String cluster) {

@@ -1,9 +1,9 @@
 package dev.covey.master.openstack;
 
 import dev.covey.master.command.instances.StartSnapshot;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
-import dev.covey.master.dispatch.Opener;
+import dev.covey.master.dispatch.SecretUnsealer;
 import dev.covey.master.rows.HeldStack;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -24,15 +24,15 @@ import java.util.function.Consumer;
  *
  * @param pause sleeps for the given duration
  */
-public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) implements Job {
+public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause) implements OperationJob {
 
     private static final String SAVE = "Save its disk in the cloud";
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Set<String> COMING = Set.of("queued", "saving", "importing");
 
-    /** Creates a job that unseals cloud credentials with {@code opener}. */
-    public ServerSnapshotJob(Clock clock, Opener opener, Consumer<Duration> pause) {
-        this(new StackKeeper(new Stacks(clock), opener), pause);
+    /** Creates a job that unseals cloud credentials with {@code unsealer}. */
+    public ServerSnapshotJob(Clock clock, SecretUnsealer unsealer, Consumer<Duration> pause) {
+        this(new StackEffectHandler(new StackReconciler(clock), unsealer), pause);
     }
 
     @Override
@@ -60,10 +60,10 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
                 resources.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
         String cluster = instance.spec().owner().orElseThrow().cluster();
         HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
-        Snapshots snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
+        NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
         if (snapshots.status(image, context.operation()).isEmpty()) {
             if (snapshots.isTaken(image, context.operation())) {
-                throw Trouble.refused("The cloud has an image '%s' already.".formatted(image));
+                throw OpenStackProblems.refused("The cloud has an image '%s' already.".formatted(image));
             }
             String server =
                     snapshots
@@ -76,7 +76,7 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
         return "image " + image;
     }
 
-    private void await(JobContext context, Snapshots snapshots, String image)
+    private void await(JobContext context, NovaSnapshotClient snapshots, String image)
             throws InterruptedException {
         Optional<String> status = snapshots.status(image, context.operation());
         while (status.filter(COMING::contains).isPresent()) {
@@ -85,13 +85,13 @@ public record ServerSnapshotJob(StackKeeper clouds, Consumer<Duration> pause) im
             status = snapshots.status(image, context.operation());
         }
         if (!status.equals(Optional.of("active"))) {
-            throw Trouble.refused(
+            throw OpenStackProblems.refused(
                     "The cloud failed to create the image '%s'. Check the server there and try again."
                             .formatted(image));
         }
     }
 
     private static RuntimeException early() {
-        return Trouble.refused("Its server does not exist yet. Try again when it is running.");
+        return OpenStackProblems.refused("Its server does not exist yet. Try again when it is running.");
     }
 }

@@ -70,7 +70,7 @@ final class StackCpuPoller {
                 .filter(usage -> !usage.isNaN());
     }
 
-    void poll(Cloud cloud, Set<String> serving) {
+    void poll(OpenStackSession session, Set<String> serving) {
         long now = clock.nanos();
         if (!servers.isEmpty() && servers.size() != serving.size()) {
             resizedAt = time.instant();
@@ -84,41 +84,41 @@ final class StackCpuPoller {
                         .filter(server -> now - server.due >= 0)
                         .sorted(Comparator.comparingLong(server -> server.due - now))
                         .toList();
-        Map<String, String> ids = due.isEmpty() ? Map.of() : resourceIds(cloud);
+        Map<String, String> ids = due.isEmpty() ? Map.of() : resourceIds(session);
         long started = clock.nanos();
         for (PolledServer server : due) {
-            String id = ids.get(Template.SERVER + server.instance);
+            String id = ids.get(HeatTemplate.SERVER + server.instance);
             if (id != null && clock.since(started).compareTo(TIME_BUDGET) < 0) {
                 server.due = now + INTERVAL.toNanos();
-                fromGnocchi(cloud, id, server)
-                        .or(() -> fromReporter(cloud, id, server))
+                fromGnocchi(session, id, server)
+                        .or(() -> fromReporter(session, id, server))
                         .ifPresent(usage -> server.usage.put(time.instant(), usage));
             }
             server.usage.headMap(time.instant().minus(RETENTION)).clear();
         }
     }
 
-    private Map<String, String> resourceIds(Cloud cloud) {
-        Heat heat = new Heat(cloud);
+    private Map<String, String> resourceIds(OpenStackSession session) {
+        HeatClient heat = new HeatClient(session);
         try {
             return heat.find(stack).map(heat::parts).orElse(List.of()).stream()
-                    .filter(Heat.Part::exists)
-                    .sorted(Comparator.comparing(Heat.Part::created))
-                    .collect(Collectors.toMap(Heat.Part::name, Heat.Part::id, (_, newer) -> newer));
+                    .filter(HeatClient.StackResource::exists)
+                    .sorted(Comparator.comparing(HeatClient.StackResource::created))
+                    .collect(Collectors.toMap(HeatClient.StackResource::name, HeatClient.StackResource::id, (_, newer) -> newer));
         } catch (ProblemException e) {
             LOG.warn("cannot list the servers of stack {}: {}", stack, e.problem().message());
             return Map.of();
         }
     }
 
-    private Optional<Double> fromGnocchi(Cloud cloud, String id, PolledServer server) {
-        GnocchiClient gnocchi = new GnocchiClient(cloud);
+    private Optional<Double> fromGnocchi(OpenStackSession session, String id, PolledServer server) {
+        GnocchiClient gnocchi = new GnocchiClient(session);
         try {
             if (clock.nanos() - gnocchiDue < 0 || !gnocchi.isAvailable()) {
                 return Optional.empty();
             }
             return gnocchi.busyCores(id, resizedAt, time.instant()).stream()
-                    .mapToObj(busy -> Math.min(1, busy / cores(cloud, id, server)))
+                    .mapToObj(busy -> Math.min(1, busy / cores(session, id, server)))
                     .findFirst();
         } catch (ProblemException e) {
             LOG.warn("no CPU usage of stack {} from Gnocchi: {}", stack, e.problem().message());
@@ -127,16 +127,16 @@ final class StackCpuPoller {
         }
     }
 
-    private static int cores(Cloud cloud, String id, PolledServer server) {
+    private static int cores(OpenStackSession session, String id, PolledServer server) {
         if (server.cores == 0) {
             String flavor =
-                    cloud.get(Component.NOVA, "/servers/" + Cloud.encoded(id), "server")
+                    session.get(OpenStackService.NOVA, "/servers/" + OpenStackSession.encoded(id), "server")
                             .at("/flavor/id")
                             .stringValue("");
             server.cores =
                     Math.max(
                             1,
-                            cloud.get(Component.NOVA, "/flavors/" + Cloud.encoded(flavor), "flavor")
+                            session.get(OpenStackService.NOVA, "/flavors/" + OpenStackSession.encoded(flavor), "flavor")
                                     .path("vcpus")
                                     .asInt(1));
         }
@@ -144,10 +144,10 @@ final class StackCpuPoller {
     }
 
     /** Only a report that differs from the one before is known to be current. */
-    private Optional<Double> fromReporter(Cloud cloud, String id, PolledServer server) {
+    private Optional<Double> fromReporter(OpenStackSession session, String id, PolledServer server) {
         Optional<CpuReporter.CpuReport> before = server.lastReport;
         try {
-            server.lastReport = CpuReporter.read(cloud, id);
+            server.lastReport = CpuReporter.read(session, id);
             server.failing = false;
         } catch (ProblemException e) {
             if (!server.failing) {

@@ -1,6 +1,6 @@
 package dev.covey.master.provision;
 
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeStatus;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Installs Covey on a server over SSH and joins it to this cluster. */
-public final class ConnectJob implements Job {
+public final class ConnectJob implements OperationJob {
 
     /** The type of these operations. */
     public static final String TYPE = "node-connect";
@@ -24,21 +24,21 @@ public final class ConnectJob implements Job {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
-    private final Ports ports;
+    private final Dependencies dependencies;
 
     /**
      * The job's dependencies.
      *
      * @param masters master addresses that the server must be able to reach
      */
-    public record Ports(
-            Installer installer,
+    public record Dependencies(
+            SshInstaller installer,
             Supplier<List<HostPort>> masters,
-            Invitation invitation,
+            JoinStringSource source,
             Consumer<Duration> pause) {}
 
     /** Issues and revokes join strings. Thread-safe; may block. */
-    public interface Invitation {
+    public interface JoinStringSource {
         /** Creates a one-time join string for these roles. */
         String make(String roles);
 
@@ -47,8 +47,8 @@ public final class ConnectJob implements Job {
     }
 
     /** Creates the job. */
-    public ConnectJob(Ports ports) {
-        this.ports = ports;
+    public ConnectJob(Dependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class ConnectJob implements Job {
 
     @Override
     public List<String> stages() {
-        return Stage.ofJoining();
+        return InstallStage.forJoin();
     }
 
     /** Returns false: the SSH credentials exist only in this master's memory. */
@@ -71,7 +71,7 @@ public final class ConnectJob implements Job {
     public String run(JobContext context) throws InterruptedException {
         AtomicReference<String> invited = new AtomicReference<>("");
         try {
-            return ports.installer().run(context, progress -> joining(context, progress, invited));
+            return dependencies.installer().run(context, progress -> joining(context, progress, invited));
         } catch (RuntimeException e) {
             withdraw(context, invited.get());
             throw e;
@@ -82,27 +82,27 @@ public final class ConnectJob implements Job {
     private void withdraw(JobContext context, String joinString) {
         try {
             if (!joinString.isEmpty()) {
-                ports.invitation().withdraw(joinString);
+                dependencies.source().withdraw(joinString);
             }
         } catch (ProblemException e) {
             context.log("could not remove the node: " + e.problem().message());
         }
     }
 
-    private Joining joining(
-            JobContext context, Progress progress, AtomicReference<String> invited) {
+    private RemoteJoin joining(
+            JobContext context, InstallProgressListener progress, AtomicReference<String> invited) {
         Map<String, String> given = context.spec().parameters();
-        return new Joining(
-                Installer.need(given, Installer.HOST),
-                given.getOrDefault(Installer.NAME, ""),
-                given.getOrDefault(Installer.ZONE, ""),
-                ports.masters().get(),
+        return new RemoteJoin(
+                SshInstaller.need(given, SshInstaller.HOST),
+                given.getOrDefault(SshInstaller.NAME, ""),
+                given.getOrDefault(SshInstaller.ZONE, ""),
+                dependencies.masters().get(),
                 () -> {
-                    invited.set(ports.invitation().make(Installer.need(given, ROLES)));
+                    invited.set(dependencies.source().make(SshInstaller.need(given, ROLES)));
                     return invited.get();
                 },
                 node -> ready(context, node),
-                () -> ports.pause().accept(LOOK_AGAIN),
+                () -> dependencies.pause().accept(LOOK_AGAIN),
                 progress);
     }
 

@@ -4,7 +4,7 @@ import dev.covey.kv.KeySpace;
 import dev.covey.master.command.fleet.AddMaster;
 import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.master.command.vpn.CreateUser;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Type;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param event the same as the reason of an event
  * @param source what the epoch began with, for people
  */
-public record NewEpoch(Recovery recovery, String cause, String event, String source, IdGenerator ids) {
+public record NewEpoch(RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
 
     private static final int LONGEST = 400;
 
@@ -34,7 +34,7 @@ public record NewEpoch(Recovery recovery, String cause, String event, String sou
         KeySpace next = StoreIncarnation.next(old);
         Resources resources = new Resources(new KeySpaceView(next));
         TransactionBuilder builder = told(resources);
-        for (Recovery.Lost lost : recovery.lost()) {
+        for (RecoveryRecord.Lost lost : recovery.lost()) {
             DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
             resources.get(Type.NODE, lost.id()).ifPresent(builder::delete);
         }
@@ -54,12 +54,12 @@ public record NewEpoch(Recovery recovery, String cause, String event, String sou
 
     private TransactionBuilder told(Resources current) {
         String names =
-                recovery.lost().stream().map(Recovery.Lost::name).collect(Collectors.joining(", "));
+                recovery.lost().stream().map(RecoveryRecord.Lost::name).collect(Collectors.joining(", "));
         String all = names.length() <= LONGEST ? names : recovery.lost().size() + " masters";
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());
-        CreateUser.leap(current.view(), builder);
+        CreateUser.skipUserNumbers(current.view(), builder);
         builder.audit(
                 TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),

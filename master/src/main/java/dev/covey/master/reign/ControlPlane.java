@@ -1,6 +1,6 @@
 package dev.covey.master.reign;
 
-import dev.covey.master.dispatch.MasterList;
+import dev.covey.master.dispatch.MasterListBuilder;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
@@ -31,16 +31,16 @@ import org.slf4j.LoggerFactory;
 public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
 
-    private final Seat seat;
-    private final Drive drive;
-    private final Journal journal = new Journal();
-    private @Nullable Reign reign;
+    private final MasterContext context;
+    private final StepScheduler scheduler;
+    private final DecisionLog log = new DecisionLog();
+    private @Nullable LeaderTerm term;
     private StoreLeadership.@Nullable Registration registration;
 
     /** Creates a master's control plane. */
-    public ControlPlane(Seat seat, Drive drive) {
-        this.seat = seat;
-        this.drive = drive;
+    public ControlPlane(MasterContext context, StepScheduler scheduler) {
+        this.context = context;
+        this.scheduler = scheduler;
     }
 
     /** Starts following leadership changes. */
@@ -53,59 +53,59 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     }
 
     private Store store() {
-        return seat.store().store();
+        return context.store().store();
     }
 
     private synchronized void follow(LeadershipState state) {
-        Optional<Epoch> before = Optional.ofNullable(reign).map(Reign::epoch);
+        Optional<Epoch> before = Optional.ofNullable(term).map(LeaderTerm::epoch);
         if (before.equals(state.epoch())) {
             return;
         }
-        endReign();
+        endTerm();
         state.epoch().ifPresent(this::begin);
     }
 
     private void begin(Epoch epoch) {
         LOG.info("this is the active master of epoch {}", epoch);
-        seat.telemetry().clear();
-        seat.time().cluster().begin(store().view(), hasOtherMasters());
-        Reign next = new Reign(epoch, seat, journal::add);
-        reign = next;
-        next.start(drive);
+        context.metrics().clear();
+        context.time().cluster().begin(store().view(), hasOtherMasters());
+        LeaderTerm next = new LeaderTerm(epoch, context, log::add);
+        term = next;
+        next.start(scheduler);
     }
 
     private boolean hasOtherMasters() {
         return new Resources(store().view())
                 .list(Type.NODE).stream()
-                        .filter(n -> !n.id().equals(seat.self()))
+                        .filter(n -> !n.id().equals(context.self()))
                         .anyMatch(n -> !n.spec().roles().equals(Set.of(NodeRole.WORKER)));
     }
 
-    private void endReign() {
-        Reign last = reign;
-        reign = null;
+    private void endTerm() {
+        LeaderTerm last = term;
+        term = null;
         if (last != null) {
             LOG.info("epoch {} is over for this master", last.epoch());
             last.end();
-            seat.telemetry().clear();
+            context.metrics().clear();
         }
     }
 
     /** The epoch in which this is the active master. */
     public synchronized Optional<Epoch> epoch() {
-        return Optional.ofNullable(reign).map(Reign::epoch);
+        return Optional.ofNullable(term).map(LeaderTerm::epoch);
     }
 
     /** The last decisions of controllers on this master, oldest first. */
     public List<CommittedPlan> decisions() {
-        return journal.all();
+        return log.all();
     }
 
     /** Sends a request to a node, if it has a session with this master. */
     public void ask(String node, Errand errand) {
-        Reign now;
+        LeaderTerm now;
         synchronized (this) {
-            now = reign;
+            now = term;
         }
         if (now != null) {
             now.dispatch().ask(node, errand);
@@ -114,22 +114,22 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
 
     @Override
     public Listener opened(AgentStream stream) {
-        Reign now;
+        LeaderTerm now;
         synchronized (this) {
-            now = reign;
+            now = term;
         }
-        return now == null ? sendAway(stream) : now.dispatch().opened(stream);
+        return now == null ? redirect(stream) : now.dispatch().opened(stream);
     }
 
-    private Listener sendAway(AgentStream stream) {
+    private Listener redirect(AgentStream stream) {
         Optional<String> active = store().leadership().leadershipState().leader();
         Refused.Builder refused =
                 Refused.newBuilder().setCode("not_active").setMessage("This master is a standby.");
         // If the leader is unknown, let the agent keep its own list.
-        if (active.isPresent() && !active.equals(Optional.of(seat.self()))) {
+        if (active.isPresent() && !active.equals(Optional.of(context.self()))) {
 
-            Masters list = MasterList.of(new Resources(store().view()), active);
-            refused.setMasters(MasterList.signed(list, seat.secrets().signer()));
+            Masters list = MasterListBuilder.of(new Resources(store().view()), active);
+            refused.setMasters(MasterListBuilder.signed(list, context.secrets().signer()));
         }
         stream.send(FromMaster.newBuilder().setRefused(refused).build());
         stream.close();
@@ -152,6 +152,6 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
             registration.close();
             registration = null;
         }
-        endReign();
+        endTerm();
     }
 }

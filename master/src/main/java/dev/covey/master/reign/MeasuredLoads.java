@@ -1,18 +1,18 @@
 package dev.covey.master.reign;
 
-import dev.covey.master.control.elastic.Loads;
+import dev.covey.master.control.elastic.InstanceLoadSource;
 import dev.covey.master.openstack.ServerCpuMonitor;
-import dev.covey.master.openstack.Traffic;
-import dev.covey.master.telemetry.NodeFigures;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.openstack.CloudConnectionMetrics;
+import dev.covey.master.telemetry.NodeMetrics;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.ScalingPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The load of instances, as workers and clouds report it. Thread-safe. */
-record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serverCpu)
-        implements Loads {
+record MeasuredLoads(ClusterMetrics metrics, CloudConnectionMetrics connectionMetrics, ServerCpuMonitor serverCpu)
+        implements InstanceLoadSource {
     @Override
     public List<Point> of(String place, String instance, ScalingPolicy.Metric metric) {
         List<Point> inCloud = inCloud(place, instance, metric);
@@ -27,7 +27,7 @@ record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serv
                 node,
                 figures ->
                         figures.instance(instance)
-                                .map(NodeFigures.InstanceFigures::contention)
+                                .map(NodeMetrics.InstanceMetrics::contention)
                                 .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
     }
 
@@ -37,11 +37,11 @@ record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serv
                     .map(sample -> new Point(sample.at(), sample.usage()))
                     .toList();
         }
-        return traffic.of(cluster).stream().map(p -> new Point(p.at(), p.connections())).toList();
+        return connectionMetrics.of(cluster).stream().map(p -> new Point(p.at(), p.connections())).toList();
     }
 
-    private List<Point> history(String node, Function<NodeFigures, Optional<Double>> amount) {
-        return telemetry.history(node).stream()
+    private List<Point> history(String node, Function<NodeMetrics, Optional<Double>> amount) {
+        return metrics.history(node).stream()
                 .flatMap(
                         figures ->
                                 amount
@@ -52,7 +52,7 @@ record MeasuredLoads(Telemetry telemetry, Traffic traffic, ServerCpuMonitor serv
     }
 
     private static Optional<Double> amount(
-            NodeFigures figures, String instance, ScalingPolicy.Metric metric) {
+            NodeMetrics figures, String instance, ScalingPolicy.Metric metric) {
         return switch (metric) {
             case CPU ->
                     instance.isEmpty()

@@ -1,7 +1,7 @@
 package dev.covey.master.rollout;
 
-import dev.covey.master.command.instances.CreateElastic;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.command.instances.CreateElasticCluster;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.master.rows.ElasticState.Presence;
@@ -30,17 +30,17 @@ import java.util.function.Consumer;
  *
  * @param pause lets that much time pass
  */
-public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
+public record RolloutJob(Clock clock, Consumer<Duration> pause) implements OperationJob {
 
     private static final String WAIT = "Wait for healthy instances";
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How long a rollout may make no progress before it fails. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(10);
 
     @Override
     public String type() {
-        return CreateElastic.TYPE;
+        return CreateElasticCluster.TYPE;
     }
 
     @Override
@@ -56,13 +56,13 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
     @Override
     public String run(JobContext context) throws InterruptedException {
         Map<String, String> asked = context.spec().parameters();
-        String id = Objects.requireNonNull(asked.get(CreateElastic.CLUSTER));
-        int version = Integer.parseInt(asked.getOrDefault(CreateElastic.VERSION, "1"));
+        String id = Objects.requireNonNull(asked.get(CreateElasticCluster.CLUSTER));
+        int version = Integer.parseInt(asked.getOrDefault(CreateElasticCluster.VERSION, "1"));
         context.stage(WAIT);
         String said = "";
         Set<String> reached = new HashSet<>();
         long since = clock.nanos();
-        while (clock.since(since).compareTo(PATIENCE) < 0) {
+        while (clock.since(since).compareTo(PROGRESS_TIMEOUT) < 0) {
             context.step();
             // One view: a roll-back changes the specification and the state together.
             Resources resources = context.resources();
@@ -71,7 +71,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
             ElasticSpec spec = cluster.spec().elastic().orElseThrow();
             Optional<String> end = state.flatMap(s -> end(spec, version, s));
             if (end.isEmpty()) {
-                end = state.flatMap(s -> tried(resources, id, spec, s));
+                end = state.flatMap(s -> canaryResult(resources, id, spec, s));
             }
             if (end.isPresent()) {
                 return end.get();
@@ -86,7 +86,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
             if (reached.add(says.split("\\. ", 2)[0])) {
                 since = clock.nanos();
             }
-            pause.accept(LOOK);
+            pause.accept(POLL_INTERVAL);
         }
         throw failed("rollout_stuck", "Nothing has changed for ten minutes. " + said);
     }
@@ -114,7 +114,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Job {
     }
 
     /** Returns the result once the canary instances are healthy; empty until then. */
-    private static Optional<String> tried(
+    private static Optional<String> canaryResult(
             Resources resources, String id, ElasticSpec spec, ElasticState state) {
         long fresh =
                 resources.list(Type.INSTANCE).stream()

@@ -3,7 +3,7 @@ package dev.covey.master.rotation;
 import dev.covey.master.command.access.DeleteJoinString;
 import dev.covey.master.command.trust.ChangeTrust;
 import dev.covey.master.command.trust.StartRotation;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.ClusterTrust.Anchor;
@@ -24,15 +24,15 @@ import java.util.function.Predicate;
  * one, and all have one before the old one is given up. How far it has come is in the row of {@link
  * ClusterTrust}, from which the next active master goes on.
  */
-public final class AuthorityRotation implements Job {
+public final class AuthorityRotation implements OperationJob {
 
-    private final Ports ports;
-    private final Heirs heirs;
+    private final RotationDependencies dependencies;
+    private final SuccessorCaFactory factory;
 
     /** Creates the job. */
-    public AuthorityRotation(Ports ports, Heirs heirs) {
-        this.ports = ports;
-        this.heirs = heirs;
+    public AuthorityRotation(RotationDependencies dependencies, SuccessorCaFactory factory) {
+        this.dependencies = dependencies;
+        this.factory = factory;
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class AuthorityRotation implements Job {
 
     @Override
     public List<String> stages() {
-        return Arrays.stream(Stage.values()).map(Stage::title).toList();
+        return Arrays.stream(CaRotationStage.values()).map(CaRotationStage::title).toList();
     }
 
     @Override
@@ -52,11 +52,11 @@ public final class AuthorityRotation implements Job {
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        context.stage(Stage.MAKE.title());
-        ClusterTrust now = trust(context).orElseGet(heirs::founding);
+        context.stage(CaRotationStage.MAKE.title());
+        ClusterTrust now = trust(context).orElseGet(factory::initialTrust);
         String from = context.spec().parameters().get(StartRotation.FROM);
         if (now.isSettled() && digest(now.issuing()).equals(from)) {
-            now = change(context, now.with(Optional.of(heirs.after(now.issuing()))), "heir");
+            now = change(context, now.with(Optional.of(factory.after(now.issuing()))), "heir");
         }
         if (now.heir().isPresent()) {
             introduce(context, now.heir().get());
@@ -74,12 +74,12 @@ public final class AuthorityRotation implements Job {
     /** Waits until nodes trust the new CA. Cancelling at this stage rolls the rotation back. */
     private void introduce(JobContext context, Anchor heir) throws InterruptedException {
         try {
-            context.stage(Stage.BELIEVE.title());
-            until(context, "trust the new CA", held -> believes(held, heir));
+            context.stage(CaRotationStage.BELIEVE.title());
+            until(context, "trust the new CA", held -> trusts(held, heir));
         } catch (ProblemException e) {
-            if (ports.isCancelled(context)) {
+            if (dependencies.isCancelled(context)) {
                 ClusterTrust now = trust(context).orElseThrow();
-                ports.undo(
+                dependencies.undo(
                         context,
                         new ChangeTrust(
                                 Optional.of(now), now.with(Optional.empty()), "no heir any more"));
@@ -89,13 +89,13 @@ public final class AuthorityRotation implements Job {
     }
 
     private void issue(JobContext context, Anchor issuing) throws InterruptedException {
-        context.stage(Stage.ISSUE.title());
+        context.stage(CaRotationStage.ISSUE.title());
         String name = ObservedCertificates.name(issuing.read().getSubjectX500Principal());
         until(context, "get new certificates", held -> held.isIssuedBy(name));
     }
 
     private ClusterTrust forget(JobContext context, ClusterTrust now) throws InterruptedException {
-        context.stage(Stage.FORGET.title());
+        context.stage(CaRotationStage.FORGET.title());
         ClusterTrust settled = change(context, now.settled(), "settled");
         List<String> only = List.of(digest(settled.issuing()));
         until(context, "stop trusting the old CA", held -> held.believed().equals(only));
@@ -107,7 +107,7 @@ public final class AuthorityRotation implements Job {
         List<Resource<JoinStringSpec, JoinStringStatus>> all =
                 context.resources().list(Type.JOIN_STRING);
         for (Resource<JoinStringSpec, JoinStringStatus> string : all) {
-            ports.command(context, string.id(), new DeleteJoinString(string.id()));
+            dependencies.command(context, string.id(), new DeleteJoinString(string.id()));
         }
         if (!all.isEmpty()) {
             context.log("%d join strings were revoked; create new ones".formatted(all.size()));
@@ -120,7 +120,7 @@ public final class AuthorityRotation implements Job {
 
     private ClusterTrust change(JobContext context, ClusterTrust next, String step)
             throws InterruptedException {
-        ports.command(
+        dependencies.command(
                 context, step, new ChangeTrust(trust(context), next, step + " " + names(next)));
         return next;
     }
@@ -132,14 +132,14 @@ public final class AuthorityRotation implements Job {
 
     private void until(JobContext context, String what, Predicate<ObservedCertificates> done)
             throws InterruptedException {
-        ports.until(
+        dependencies.until(
                 context,
                 what,
-                () -> Ports.ready(context),
+                () -> RotationDependencies.ready(context),
                 node -> done.test(ObservedCertificates.of(context.resources().view(), node.id())));
     }
 
-    private static boolean believes(ObservedCertificates held, Anchor heir) {
+    private static boolean trusts(ObservedCertificates held, Anchor heir) {
         return held.believed().contains(digest(heir));
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.master.rotation;
 
-import dev.covey.master.command.trust.AskNewKey;
+import dev.covey.master.command.trust.RequestKeyRotation;
 import dev.covey.master.command.trust.StartRotation;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.model.NodeSpec;
@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
  * Rotates node keys and certificates without downtime. Each node generates its own key, and the old
  * one stays valid until it presents the new one, so the job can stop at any point.
  */
-public final class KeyRotation implements Job {
+public final class KeyRotation implements OperationJob {
 
     private static final String ASK = "Request new keys";
     private static final String TAKE = "Wait for the new certificates";
 
-    private final Ports ports;
+    private final RotationDependencies dependencies;
 
     /** Creates the job. */
-    public KeyRotation(Ports ports) {
-        this.ports = ports;
+    public KeyRotation(RotationDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     @Override
@@ -48,19 +48,19 @@ public final class KeyRotation implements Job {
         String only = context.spec().parameters().get(StartRotation.NODE);
         context.stage(ASK);
         List<Resource<NodeSpec, NodeStatus>> asked =
-                Ports.ready(context).stream()
+                RotationDependencies.ready(context).stream()
                         .filter(node -> only == null || node.id().equals(only))
-                        .filter(node -> ports.allMastersAreHere() || keeps(context, node))
+                        .filter(node -> dependencies.allMastersOnline() || mayRotateWithMasterOffline(context, node))
                         .toList();
         for (Resource<NodeSpec, NodeStatus> node : asked) {
-            ports.command(context, node.id(), new AskNewKey(node.id()));
+            dependencies.command(context, node.id(), new RequestKeyRotation(node.id()));
         }
         context.stage(TAKE);
         Set<String> ids = asked.stream().map(Resource::id).collect(Collectors.toSet());
-        ports.until(
+        dependencies.until(
                 context,
                 "present new certificates",
-                () -> Ports.ready(context).stream().filter(n -> ids.contains(n.id())).toList(),
+                () -> RotationDependencies.ready(context).stream().filter(n -> ids.contains(n.id())).toList(),
                 node -> KeyChange.of(context.resources().view(), node.id()).isEmpty());
         return asked.size() == 1
                 ? "'%s' has a new key".formatted(asked.getFirst().name())
@@ -71,7 +71,7 @@ public final class KeyRotation implements Job {
      * Returns whether a node may rotate while a master is offline. Only workers may: the returning
      * master would reject its peers' new keys.
      */
-    private static boolean keeps(JobContext context, Resource<NodeSpec, NodeStatus> node) {
+    private static boolean mayRotateWithMasterOffline(JobContext context, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().mayVote()) {
             context.log(
                     "'%s' keeps its key: masters rotate keys only while all of them are online"

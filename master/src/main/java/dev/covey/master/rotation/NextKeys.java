@@ -1,11 +1,11 @@
 package dev.covey.master.rotation;
 
-import dev.covey.master.command.Actor;
-import dev.covey.master.command.Asked;
+import dev.covey.master.command.CommandActor;
+import dev.covey.master.command.IdempotencyKey;
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Commands;
+import dev.covey.master.command.CommandRunner;
 import dev.covey.master.command.trust.AcceptKey;
-import dev.covey.master.command.trust.TakeKey;
+import dev.covey.master.command.trust.CompleteKeyRotation;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.AccessRole;
@@ -35,7 +35,7 @@ public final class NextKeys {
     /** etcd writes applied entries to its database file with a delay. */
     private static final Duration NOTED = Duration.ofSeconds(3);
 
-    private final Commands commands;
+    private final CommandRunner commands;
     private final QuorumMembership quorum;
     private final IdGenerator ids;
     private final TaskRunner tasks;
@@ -43,7 +43,7 @@ public final class NextKeys {
             new ConcurrentHashMap<>();
 
     /** Creates an instance that records keys through these commands. */
-    public NextKeys(Commands commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
+    public NextKeys(CommandRunner commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
         this.commands = commands;
         this.quorum = quorum;
         this.ids = ids;
@@ -61,7 +61,7 @@ public final class NextKeys {
     /** Completes the rotation of a node that has presented its new key. */
     public void replaced(String node) {
         var _ =
-                run(new TakeKey(node))
+                run(new CompleteKeyRotation(node))
                         .whenComplete(
                                 (_, failure) -> {
                                     if (failure != null) {
@@ -73,8 +73,8 @@ public final class NextKeys {
     private CompletionStage<?> run(Command command) {
         String id = ids.id();
         return commands.run(
-                new Actor("covey", AccessRole.ADMIN),
-                new Asked(id, id.getBytes(StandardCharsets.UTF_8)),
+                new CommandActor("covey", AccessRole.ADMIN),
+                new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8)),
                 command);
     }
 

@@ -32,7 +32,7 @@ public record ClusterTrust(
     public static final String ROW = "a/authorities";
 
     /** How many CA rotations an offline node may miss. */
-    private static final int MOST_FORMER = 4;
+    private static final int MAX_FORMER = 4;
 
     /**
      * One CA.
@@ -50,7 +50,7 @@ public record ClusterTrust(
         }
 
         /** Returns the anchor of the bootstrap CA. */
-        public static Anchor founding(X509Certificate certificate) {
+        public static Anchor bootstrap(X509Certificate certificate) {
             return new Anchor(text(certificate), Optional.empty(), List.of());
         }
 
@@ -60,7 +60,7 @@ public record ClusterTrust(
                     text(its),
                     Optional.of(itsKey),
                     Stream.concat(Stream.of(text(voucher)), vouchers.stream())
-                            .limit(MOST_FORMER)
+                            .limit(MAX_FORMER)
                             .toList());
         }
 
@@ -114,28 +114,28 @@ public record ClusterTrust(
     public ClusterTrust settled() {
         List<String> past =
                 Stream.concat(leaving.stream().map(Anchor::certificate), former.stream())
-                        .limit(MOST_FORMER)
+                        .limit(MAX_FORMER)
                         .toList();
         return new ClusterTrust(issuing, Optional.empty(), Optional.empty(), past);
     }
 
     /** Returns the trusted CAs, the issuing one first. */
     public TrustBundle authorities() {
-        return new TrustBundle(believed().map(Anchor::read).toList());
+        return new TrustBundle(trusted().map(Anchor::read).toList());
     }
 
     /** Returns the trusted and the retired CAs. */
-    public TrustBundle everBelieved() {
+    public TrustBundle everTrusted() {
         return new TrustBundle(
-                Stream.concat(believed().map(Anchor::read), formerly().stream()).toList());
+                Stream.concat(trusted().map(Anchor::read), retired().stream()).toList());
     }
 
     /** Returns the retired CAs, newest first. */
-    public List<X509Certificate> formerly() {
+    public List<X509Certificate> retired() {
         return former.stream().map(ClusterTrust::read).toList();
     }
 
-    private Stream<Anchor> believed() {
+    private Stream<Anchor> trusted() {
         return Stream.of(Optional.of(issuing), heir, leaving).flatMap(Optional::stream);
     }
 

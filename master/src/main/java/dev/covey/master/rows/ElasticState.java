@@ -44,7 +44,7 @@ public record ElasticState(
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/elastic/";
 
-    private static final int MOST_DECISIONS = 20;
+    private static final int MAX_DECISIONS = 20;
 
     /** Why the number of instances changed. */
     public record Decision(Instant at, int from, int to, String why) {}
@@ -124,7 +124,7 @@ public record ElasticState(
         }
         List<Decision> all = new ArrayList<>(decisions);
         all.add(decision);
-        List<Decision> kept = all.subList(Math.max(0, all.size() - MOST_DECISIONS), all.size());
+        List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
         return new ElasticState(
                 decision.to(),
                 kept,

@@ -53,13 +53,13 @@ public record ObservedNode(
         }
     }
 
-    private static final int MOST_WARNINGS = 16;
+    private static final int MAX_WARNINGS = 16;
     private static final int LONGEST = 300;
 
     /** Truncates oversized values. */
     public ObservedNode {
         version = cut(version);
-        warnings = warnings.stream().limit(MOST_WARNINGS).map(ObservedNode::cut).toList();
+        warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
         alerts = alerts == null ? List.of() : List.copyOf(alerts);
     }
 

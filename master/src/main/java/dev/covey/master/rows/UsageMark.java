@@ -23,14 +23,14 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
     /** Nothing counted yet. */
     public static final UsageMark NONE = new UsageMark("", 0, 0, List.of());
 
-    private static final int MOST_EARLIER = 8;
+    private static final int MAX_EARLIER = 8;
 
     /** The last counted batch of a core epoch. */
     public record Last(String coreEpoch, long seq) {}
 
     /** Keeps the newest earlier epochs. */
     public UsageMark {
-        earlier = List.copyOf(earlier.subList(0, Math.min(earlier.size(), MOST_EARLIER)));
+        earlier = List.copyOf(earlier.subList(0, Math.min(earlier.size(), MAX_EARLIER)));
     }
 
     /** The key of a node's row. */

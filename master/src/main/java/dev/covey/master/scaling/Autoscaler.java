@@ -21,10 +21,10 @@ public record Autoscaler(ScalingPolicy scale) {
     public static final Duration WINDOW = Duration.ofMinutes(5);
 
     private static final Duration LATELY = Duration.ofSeconds(30);
-    private static final int LEAST_POINTS = 2;
+    private static final int MIN_POINTS = 2;
 
     /** Utilization at which scaling skips averaging, like Knative's panic mode. */
-    private static final double RUSHED = 0.95;
+    private static final double PANIC_THRESHOLD = 0.95;
 
     private static final Duration BETWEEN_REMOVALS = Duration.ofMinutes(1);
     private static final int AT_LEAST_MORE = 4;
@@ -44,7 +44,7 @@ public record Autoscaler(ScalingPolicy scale) {
     public record Decision(int size, String why) {}
 
     /** Returns the target utilization, between the two thresholds. */
-    double aim() {
+    double targetUtilization() {
         double low = Math.max(scale.shrinkBelow(), scale.growAbove() / 2);
         return (scale.growAbove() + low) / 2;
     }
@@ -56,40 +56,40 @@ public record Autoscaler(ScalingPolicy scale) {
      * @param history the last five minutes, oldest first
      * @param sinceShrunk time since the last scale-in
      */
-    public Decision decide(int size, List<Load> history, Duration sinceShrunk) {
+    public Decision decide(int size, List<LoadSample> history, Duration sinceShrunk) {
         int within = scale.clamp(size);
         if (within != size) {
             return new Decision(
                     within,
                     "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
         }
-        List<Load> lately = lately(history);
-        double heard = lately.stream().mapToInt(Load::heard).sum();
-        double silent = lately.stream().mapToInt(Load::silent).sum();
+        List<LoadSample> lately = lately(history);
+        double heard = lately.stream().mapToInt(LoadSample::heard).sum();
+        double silent = lately.stream().mapToInt(LoadSample::silent).sum();
         if (lately.isEmpty() || heard < silent) {
             return new Decision(size, "There are not enough load metrics yet.");
         }
-        double share = lately.stream().mapToDouble(Load::work).sum() / heard;
+        double share = lately.stream().mapToDouble(LoadSample::work).sum() / heard;
         return share > scale.growAbove()
-                ? more(size, share, lately)
-                : fewer(size, share, history, sinceShrunk);
+                ? scaleOut(size, share, lately)
+                : scaleIn(size, share, history, sinceShrunk);
     }
 
     /** Returns the last 30 seconds of samples, or only the latest during a spike. */
-    private List<Load> lately(List<Load> history) {
-        List<Load> lately = history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
+    private List<LoadSample> lately(List<LoadSample> history) {
+        List<LoadSample> lately = history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
         boolean rushed =
                 !lately.isEmpty()
                         && lately.getLast().heard() > lately.getLast().silent()
-                        && lately.getLast().share() >= Math.min(RUSHED, 2 * aim());
+                        && lately.getLast().share() >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
         if (rushed) {
             return List.of(lately.getLast());
         }
-        return lately.size() < LEAST_POINTS ? List.of() : lately;
+        return lately.size() < MIN_POINTS ? List.of() : lately;
     }
 
-    private Decision more(int size, double share, List<Load> lately) {
-        double work = lately.stream().mapToDouble(Load::work).average().orElse(0);
+    private Decision scaleOut(int size, double share, List<LoadSample> lately) {
+        double work = lately.stream().mapToDouble(LoadSample::work).average().orElse(0);
         int most = size + Math.max(AT_LEAST_MORE, size);
         int wanted = scale.clamp(Math.clamp(needed(work), size, most));
         String busy =
@@ -104,7 +104,7 @@ public record Autoscaler(ScalingPolicy scale) {
                                 : busy + "; more are starting.");
     }
 
-    private Decision fewer(int size, double share, List<Load> history, Duration sinceShrunk) {
+    private Decision scaleIn(int size, double share, List<LoadSample> history, Duration sinceShrunk) {
         if (history.stream()
                 .anyMatch(
                         load ->
@@ -113,8 +113,8 @@ public record Autoscaler(ScalingPolicy scale) {
             return new Decision(size, "Requests are waiting in its instances.");
         }
         int needed = scale.clamp(history.stream().mapToInt(this::neededThen).max().orElse(size));
-        double work = history.getLast().work() + history.getLast().silent() * aim();
-        boolean spare = size > FEW && work / (size - 1) < aim() * CLEARLY;
+        double work = history.getLast().work() + history.getLast().silent() * targetUtilization();
+        boolean spare = size > FEW && work / (size - 1) < targetUtilization() * CLEARLY;
         if (needed >= size || !(share < scale.shrinkBelow() || spare)) {
             return new Decision(size, "Its instances are %s busy.".formatted(percent(share)));
         }
@@ -131,12 +131,12 @@ public record Autoscaler(ScalingPolicy scale) {
     }
 
     /** Counts instances without metrics at target utilization, so they never trigger a scale-in. */
-    private int neededThen(Load load) {
-        return needed(load.work() + load.silent() * aim());
+    private int neededThen(LoadSample load) {
+        return needed(load.work() + load.silent() * targetUtilization());
     }
 
     private int needed(double work) {
-        return (int) Math.ceil(work / aim() - 1e-9);
+        return (int) Math.ceil(work / targetUtilization() - 1e-9);
     }
 
     private static String percent(double share) {

@@ -16,19 +16,19 @@ public final class Scheduler {
 
     private static final long MEBIBYTE = 1L << 20;
 
-    private final List<Host> hosts;
+    private final List<CandidateNode> hosts;
 
     /** Creates a scheduler for these workers. Ties go to the lowest id. */
-    public Scheduler(Collection<Host> hosts) {
-        this.hosts = hosts.stream().sorted(Comparator.comparing(Host::id)).toList();
+    public Scheduler(Collection<CandidateNode> hosts) {
+        this.hosts = hosts.stream().sorted(Comparator.comparing(CandidateNode::id)).toList();
     }
 
     /**
      * Allocates an instance on its preferred worker, or else the least loaded; empty if none fits.
      */
-    public Optional<Host> place(Need need) {
-        Optional<Host> chosen = choose(need, _ -> 0);
-        chosen.ifPresent(host -> host.take(need));
+    public Optional<CandidateNode> place(ResourceRequirements requirements) {
+        Optional<CandidateNode> chosen = choose(requirements, _ -> 0);
+        chosen.ifPresent(node -> node.allocate(requirements));
         return chosen;
     }
 
@@ -37,115 +37,115 @@ public final class Scheduler {
      *
      * @param rank of a worker id; the lowest wins, and spare room only breaks ties
      */
-    public Optional<Host> choose(Need need, ToLongFunction<String> rank) {
-        Optional<Host> home = home(need);
-        return preferred(need, home).or(() -> emptiest(need, home, rank));
+    public Optional<CandidateNode> choose(ResourceRequirements requirements, ToLongFunction<String> rank) {
+        Optional<CandidateNode> home = affinityNode(requirements);
+        return preferred(requirements, home).or(() -> leastLoaded(requirements, home, rank));
     }
 
-    private Optional<Host> emptiest(Need need, Optional<Host> home, ToLongFunction<String> rank) {
+    private Optional<CandidateNode> leastLoaded(ResourceRequirements requirements, Optional<CandidateNode> home, ToLongFunction<String> rank) {
         long lowest = Long.MAX_VALUE;
-        Host best = null;
+        CandidateNode best = null;
         double least = Double.MAX_VALUE;
-        for (Host host : hosts) {
-            long own = rank.applyAsLong(host.id());
-            boolean better = own < lowest || (own == lowest && host.load() < least);
-            if (better && obstacle(host, need, home) == null) {
-                best = host;
+        for (CandidateNode node : hosts) {
+            long own = rank.applyAsLong(node.id());
+            boolean better = own < lowest || (own == lowest && node.load() < least);
+            if (better && obstacle(node, requirements, home) == null) {
+                best = node;
                 lowest = own;
-                least = host.load();
+                least = node.load();
             }
         }
         return Optional.ofNullable(best);
     }
 
-    private Optional<Host> preferred(Need need, Optional<Host> home) {
-        String wished = need.wish().prefer();
+    private Optional<CandidateNode> preferred(ResourceRequirements requirements, Optional<CandidateNode> home) {
+        String wished = requirements.placement().prefer();
         return wished.isEmpty()
                 ? Optional.empty()
                 : hosts.stream()
-                        .filter(host -> host.id().equals(wished))
-                        .filter(host -> obstacle(host, need, home) == null)
+                        .filter(node -> node.id().equals(wished))
+                        .filter(node -> obstacle(node, requirements, home) == null)
                         .findFirst();
     }
 
     /** Returns whether the instance fits on its preferred worker. */
-    public boolean hasPreferred(Need need) {
-        return preferred(need, home(need)).isPresent();
+    public boolean hasPreferred(ResourceRequirements requirements) {
+        return preferred(requirements, affinityNode(requirements)).isPresent();
     }
 
     /** Returns the worker that already runs the instance's affinity group. */
-    private Optional<Host> home(Need need) {
-        return need.wish().together().isEmpty()
+    private Optional<CandidateNode> affinityNode(ResourceRequirements requirements) {
+        return requirements.placement().together().isEmpty()
                 ? Optional.empty()
-                : hosts.stream().filter(host -> host.draws(need)).findFirst();
+                : hosts.stream().filter(node -> node.hasAffinity(requirements)).findFirst();
     }
 
-    private static @Nullable Obstacle obstacle(Host host, Need need, Optional<Host> home) {
-        Obstacle own = host.obstacle(need);
-        boolean elsewhere = home.isPresent() && home.get() != host;
-        return elsewhere && (own == null || own.compareTo(Obstacle.TOGETHER) > 0)
-                ? Obstacle.TOGETHER
+    private static @Nullable UnschedulableReason obstacle(CandidateNode node, ResourceRequirements requirements, Optional<CandidateNode> home) {
+        UnschedulableReason own = node.obstacle(requirements);
+        boolean elsewhere = home.isPresent() && home.get() != node;
+        return elsewhere && (own == null || own.compareTo(UnschedulableReason.TOGETHER) > 0)
+                ? UnschedulableReason.TOGETHER
                 : own;
     }
 
     /** Allocates as many identical instances as fit, up to a limit, and returns the count. */
-    public int room(Need need, int most) {
+    public int countFitting(ResourceRequirements requirements, int most) {
         int placed = 0;
-        while (placed < most && place(need).isPresent()) {
+        while (placed < most && place(requirements).isPresent()) {
             placed++;
         }
         return placed;
     }
 
     /** Explains in one sentence why an instance cannot be scheduled. */
-    public String why(Need need) {
-        Optional<Host> home = home(need);
-        Map<Obstacle, List<Host>> all = new EnumMap<>(Obstacle.class);
-        for (Host host : hosts) {
-            Obstacle obstacle = obstacle(host, need, home);
-            if (obstacle != null) {
-                all.computeIfAbsent(obstacle, _ -> new ArrayList<>()).add(host);
+    public String why(ResourceRequirements requirements) {
+        Optional<CandidateNode> home = affinityNode(requirements);
+        Map<UnschedulableReason, List<CandidateNode>> all = new EnumMap<>(UnschedulableReason.class);
+        for (CandidateNode node : hosts) {
+            UnschedulableReason reason = obstacle(node, requirements, home);
+            if (reason != null) {
+                all.computeIfAbsent(reason, _ -> new ArrayList<>()).add(node);
             }
         }
         if (all.isEmpty()) {
             return hosts.isEmpty() ? "There is no worker." : "There is room for it now.";
         }
         return all.entrySet().stream()
-                .map(each -> words(each.getKey(), each.getValue(), need))
+                .map(each -> words(each.getKey(), each.getValue(), requirements))
                 .collect(Collectors.joining("; ", "No worker can take it: ", "."));
     }
 
-    private static String words(Obstacle obstacle, List<Host> hosts, Need need) {
+    private static String words(UnschedulableReason reason, List<CandidateNode> hosts, ResourceRequirements requirements) {
         String count = hosts.size() == 1 ? "1 " : hosts.size() + " ";
         return count
-                + switch (obstacle) {
+                + switch (reason) {
                     case ANOTHER_NODE -> "not the requested node";
-                    case ANOTHER_ZONE -> "not in zone '%s'".formatted(need.wish().zone());
+                    case ANOTHER_ZONE -> "not in zone '%s'".formatted(requirements.placement().zone());
                     case CLOSED -> closed(hosts);
                     case FAILED -> "on which it already failed";
                     case LEASH -> "that cannot stop a singleton by itself";
                     case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
-                    case TOGETHER -> "without the others of '%s'".formatted(need.wish().together());
-                    case APART -> "with another '%s'".formatted(need.wish().apart());
+                    case TOGETHER -> "without the others of '%s'".formatted(requirements.placement().together());
+                    case APART -> "with another '%s'".formatted(requirements.placement().apart());
                     case PORTS -> "where another instance has its port";
                     case MEMORY ->
                             "without %d MiB of free memory (the most is %d)"
-                                    .formatted(need.memoryBytes() / MEBIBYTE, freest(hosts));
+                                    .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));
                     case DISK ->
-                            "without %d MiB of free disk".formatted(need.diskBytes() / MEBIBYTE);
+                            "without %d MiB of free disk".formatted(requirements.diskBytes() / MEBIBYTE);
                     case CPU -> "with too few processors";
                 };
     }
 
-    private static String closed(List<Host> hosts) {
+    private static String closed(List<CandidateNode> hosts) {
         return hosts.stream()
-                .map(Host::closed)
+                .map(CandidateNode::closed)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
     }
 
-    private static long freest(List<Host> hosts) {
-        return hosts.stream().mapToLong(Host::freeMemoryBytes).max().orElse(0) / MEBIBYTE;
+    private static long freest(List<CandidateNode> hosts) {
+        return hosts.stream().mapToLong(CandidateNode::freeMemoryBytes).max().orElse(0) / MEBIBYTE;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 public final class SpreadPlacer {
 
     private final Resources resources;
-    private final Workers workers;
+    private final WorkerInventory workers;
     private final Scheduler scheduler;
     private final Map<String, Group> groups = new HashMap<>();
 
@@ -45,24 +45,24 @@ public final class SpreadPlacer {
     }
 
     /** Places on these workers. */
-    public SpreadPlacer(Resources resources, Workers workers) {
+    public SpreadPlacer(Resources resources, WorkerInventory workers) {
         this.resources = resources;
         this.workers = workers;
         this.scheduler = workers.scheduler();
     }
 
     /** Chooses a worker and reserves the need there; empty if none can take the instance. */
-    public Optional<Host> place(InstanceSpec instance, Need need) {
+    public Optional<CandidateNode> place(InstanceSpec instance, ResourceRequirements requirements) {
         Optional<String> cluster = cluster(instance);
         if (cluster.isEmpty()) {
-            return scheduler.place(need);
+            return scheduler.place(requirements);
         }
         Group group = groups.computeIfAbsent(cluster.get(), this::read);
-        Optional<Host> chosen = scheduler.choose(need, group::rank);
+        Optional<CandidateNode> chosen = scheduler.choose(requirements, group::rank);
         chosen.ifPresent(
-                host -> {
-                    host.take(need);
-                    group.add(host.id(), true);
+                node -> {
+                    node.allocate(requirements);
+                    group.add(node.id(), true);
                 });
         return chosen;
     }

@@ -1,14 +1,14 @@
 package dev.covey.master.swap;
 
-import dev.covey.master.command.Actor;
-import dev.covey.master.command.Asked;
+import dev.covey.master.command.CommandActor;
+import dev.covey.master.command.IdempotencyKey;
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Commands;
+import dev.covey.master.command.CommandRunner;
 import dev.covey.master.command.fleet.AddMaster;
 import dev.covey.master.command.fleet.RemoveMaster;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * leadership transfer. Stages are idempotent, so the next active master can restart the job. A
  * failure before the transfer is rolled back.
  */
-public final class SwapJob implements Job {
+public final class SwapJob implements OperationJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwapJob.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
@@ -46,44 +46,44 @@ public final class SwapJob implements Job {
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(30);
     private static final long ANSWERED_SECONDS = 30;
 
-    private final Ports ports;
+    private final Dependencies dependencies;
     private final String type;
-    private final List<Stage> stages;
+    private final List<SwapStage> stages;
 
     /**
      * The job's dependencies.
      *
      * @param pause sleeps for the given duration
      */
-    public record Ports(
-            Commands commands,
+    public record Dependencies(
+            CommandRunner commands,
             QuorumMembership quorum,
-            Telemetry telemetry,
+            ClusterMetrics metrics,
             Clock clock,
             Consumer<Duration> pause) {}
 
-    private SwapJob(Ports ports, String type, Stage... stages) {
-        this.ports = ports;
+    private SwapJob(Dependencies dependencies, String type, SwapStage... stages) {
+        this.dependencies = dependencies;
         this.type = type;
         this.stages = List.of(stages);
     }
 
     /** Creates the job that replaces the active master with a worker. */
-    public static SwapJob swap(Ports ports) {
+    public static SwapJob swap(Dependencies dependencies) {
         return new SwapJob(
-                ports,
+                dependencies,
                 OperationSpec.MASTER_SWAP,
-                Stage.JOIN,
-                Stage.VOTE,
-                Stage.LEAD,
-                Stage.FOLLOW,
-                Stage.RETIRE);
+                SwapStage.JOIN,
+                SwapStage.VOTE,
+                SwapStage.LEAD,
+                SwapStage.FOLLOW,
+                SwapStage.RETIRE);
     }
 
     /** Creates the job that replaces a lost master with a worker. */
-    public static SwapJob standIn(Ports ports) {
+    public static SwapJob standIn(Dependencies dependencies) {
         return new SwapJob(
-                ports, OperationSpec.MASTER_STAND_IN, Stage.JOIN, Stage.VOTE, Stage.REPLACE);
+                dependencies, OperationSpec.MASTER_STAND_IN, SwapStage.JOIN, SwapStage.VOTE, SwapStage.REPLACE);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class SwapJob implements Job {
 
     @Override
     public List<String> stages() {
-        return stages.stream().map(Stage::title).toList();
+        return stages.stream().map(SwapStage::title).toList();
     }
 
     @Override
@@ -108,14 +108,14 @@ public final class SwapJob implements Job {
         try {
             join(context, to);
             vote(context, to);
-            if (stages.contains(Stage.LEAD)) {
+            if (stages.contains(SwapStage.LEAD)) {
                 lead(context, to);
             }
         } catch (ProblemException e) {
             undo(context, to);
             throw e;
         }
-        if (stages.contains(Stage.FOLLOW)) {
+        if (stages.contains(SwapStage.FOLLOW)) {
             follow(context);
         } else if (isBack(context, from)) {
             undo(context, to);
@@ -131,18 +131,18 @@ public final class SwapJob implements Job {
     }
 
     private void join(JobContext context, String to) throws InterruptedException {
-        begin(context, Stage.JOIN);
+        begin(context, SwapStage.JOIN);
         command(context, "add", new AddMaster(to, context.operation()));
         until(
                 context,
                 COPIED_WITHIN,
                 "node '%s' to have a copy of the database".formatted(name(context, to)),
-                () -> votes(to) || ports.quorum().caughtUp(to));
+                () -> votes(to) || dependencies.quorum().caughtUp(to));
     }
 
     private void vote(JobContext context, String to) throws InterruptedException {
-        begin(context, Stage.VOTE);
-        int after = ports.quorum().view().voters().size() + (votes(to) ? 0 : 1);
+        begin(context, SwapStage.VOTE);
+        int after = dependencies.quorum().view().voters().size() + (votes(to) ? 0 : 1);
         if (after == 2) {
             context.log("until the old master is removed, losing either master blocks all writes");
         }
@@ -155,20 +155,20 @@ public final class SwapJob implements Job {
 
     /** Transfers leadership. This ends the leader term, and the new leader resumes the job. */
     private void lead(JobContext context, String to) throws InterruptedException {
-        begin(context, Stage.LEAD);
+        begin(context, SwapStage.LEAD);
         if (!leads(to)) {
-            await(ports.quorum().transferLeadership(to));
+            await(dependencies.quorum().transferLeadership(to));
             context.step();
         }
     }
 
     /** Waits briefly for nodes to reconnect. Late ones find the new master on their own. */
     private void follow(JobContext context) throws InterruptedException {
-        begin(context, Stage.FOLLOW);
-        long since = ports.clock().nanos();
-        while (missing(context) > 0 && ports.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
+        begin(context, SwapStage.FOLLOW);
+        long since = dependencies.clock().nanos();
+        while (missing(context) > 0 && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
             context.step();
-            ports.pause().accept(LOOK_AGAIN);
+            dependencies.pause().accept(LOOK_AGAIN);
         }
         long missing = missing(context);
         context.log(
@@ -180,7 +180,7 @@ public final class SwapJob implements Job {
     private long missing(JobContext context) {
         return context.resources().list(Type.NODE).stream()
                 .filter(SwapJob::isReady)
-                .filter(node -> ports.telemetry().latest(node.id()).isEmpty())
+                .filter(node -> dependencies.metrics().latest(node.id()).isEmpty())
                 .count();
     }
 
@@ -194,7 +194,7 @@ public final class SwapJob implements Job {
                 context,
                 SETTLED_WITHIN,
                 "node '%s' to leave the masters".formatted(name(context, from)),
-                () -> ports.quorum().view().member(from).isEmpty());
+                () -> dependencies.quorum().view().member(from).isEmpty());
     }
 
     /** Rolls back only while this master leads; otherwise the next leader resumes the job. */
@@ -212,23 +212,23 @@ public final class SwapJob implements Job {
         }
     }
 
-    private static void begin(JobContext context, Stage stage) throws InterruptedException {
+    private static void begin(JobContext context, SwapStage stage) throws InterruptedException {
         context.stage(stage.title());
     }
 
     private void until(JobContext context, Duration bound, String what, BooleanSupplier so)
             throws InterruptedException {
-        long since = ports.clock().nanos();
+        long since = dependencies.clock().nanos();
         while (!so.getAsBoolean()) {
             context.step();
-            if (ports.clock().since(since).compareTo(bound) > 0) {
+            if (dependencies.clock().since(since).compareTo(bound) > 0) {
                 throw new ProblemException(
                         new Problem.Failed(
                                 "swap_stuck",
                                 "Expected %s within %d s, but it has not. See 'covey events'."
                                         .formatted(what, bound.toSeconds())));
             }
-            ports.pause().accept(LOOK_AGAIN);
+            dependencies.pause().accept(LOOK_AGAIN);
         }
     }
 
@@ -236,9 +236,9 @@ public final class SwapJob implements Job {
             throws InterruptedException {
         context.step();
         String id = context.operation() + " " + step;
-        Actor actor = new Actor(context.spec().actor(), AccessRole.ADMIN);
-        Asked asked = new Asked(id, id.getBytes(StandardCharsets.UTF_8));
-        await(ports.commands().run(actor, asked, command));
+        CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
+        IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
+        await(dependencies.commands().run(actor, key, command));
     }
 
     private static void await(CompletionStage<?> stage) throws InterruptedException {
@@ -254,11 +254,11 @@ public final class SwapJob implements Job {
     }
 
     private boolean votes(String node) {
-        return ports.quorum().view().member(node).filter(QuorumMember::votes).isPresent();
+        return dependencies.quorum().view().member(node).filter(QuorumMember::votes).isPresent();
     }
 
     private boolean leads(String node) {
-        return ports.quorum().view().leader().filter(node::equals).isPresent();
+        return dependencies.quorum().view().leader().filter(node::equals).isPresent();
     }
 
     private static boolean isReady(Resource<NodeSpec, NodeStatus> node) {

@@ -7,7 +7,7 @@ import dev.covey.runtime.control.Effect;
  *
  * @param row the key of the row that stands for it
  */
-public record WebhookEffect(String row, Message message) implements Effect {
+public record WebhookEffect(String row, WebhookMessage message) implements Effect {
 
     @Override
     public String id() {

@@ -16,23 +16,23 @@ final class AddressTest {
     private static final String CLUSTER = "/v1/clusters/self";
     private static final String ADDRESS = CLUSTER + "/address";
 
-    private final Rig rig = new Rig();
+    private final ApiFixture fixture = new ApiFixture();
     private final Machine machine = new Machine();
-    private final Caller root = start();
+    private final TestApiClient root = start();
 
-    private Caller start() {
-        rig.host = machine;
-        return rig.start().root();
+    private TestApiClient start() {
+        fixture.host = machine;
+        return fixture.start().root();
     }
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
     void whatIsSetShowsAndLeadsJoinersThere() {
-        Caller.Answer set = root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}");
+        TestApiClient.Answer set = root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}");
         assertThat(set.json().at("/address/virtualIp/address").asString()).isEqualTo("10.0.0.50");
         root.put(ADDRESS + "/balancer", "{\"address\":\"lb.example.org:443\"}");
         assertThat(root.get(CLUSTER).json().at("/address/balancer").asString())
@@ -77,7 +77,7 @@ final class AddressTest {
                 {"name":"covey.example.org","server":"127.0.0.1:1","keyName":"covey",
                  "secret":"c2VjcmV0"}\
                 """;
-        Caller.Answer away = root.put(ADDRESS + "/dns-name", good);
+        TestApiClient.Answer away = root.put(ADDRESS + "/dns-name", good);
         assertThat(away.code()).isEqualTo("dns_failed");
         assertThat(away.text()).contains("it does not answer").doesNotContain("c2VjcmV0");
         for (String bad :

@@ -21,19 +21,19 @@ final class BackupsApiTest {
             """;
 
     @TempDir Path disk;
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
     void whatIsInTheDirectoryOfThisClusterIsListedTheNewestFirst() throws IOException {
         assertThat(root.get(BACKUPS).json().has("to")).isFalse();
         assertThat(root.post(BACKUPS, "{}").code()).isEqualTo("no_backup_place");
-        Caller.Answer changed =
+        TestApiClient.Answer changed =
                 root.patch(
                         BACKUPS,
                         "{\"to\":\"%s\",\"passphrase\":\"an iron, often\"}".formatted(disk));
@@ -53,7 +53,7 @@ final class BackupsApiTest {
                 .containsExactly("2031-01-02T03:00:00Z", "2031-01-01T03:00:00Z");
         assertThat(shown.path("everyHours").asInt()).isEqualTo(24);
         assertThat(shown.path("keep").asInt()).isEqualTo(7);
-        Caller.Answer begun = root.post(BACKUPS, "{}");
+        TestApiClient.Answer begun = root.post(BACKUPS, "{}");
         assertThat(begun.status()).isEqualTo(202);
         assertThat(begun.json().path("type").asString()).isEqualTo("backup");
     }
@@ -63,7 +63,7 @@ final class BackupsApiTest {
         assertThat(root.patch(BACKUPS, BUCKET).status()).isEqualTo(200);
         assertThat(root.patch(BACKUPS, "{\"keep\": 3}").status()).isEqualTo(200);
         var schedule =
-                new Resources(rig.store.view())
+                new Resources(fixture.store.view())
                         .list(Type.OWN_CLUSTER)
                         .getFirst()
                         .spec()

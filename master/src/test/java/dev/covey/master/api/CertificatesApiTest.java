@@ -18,16 +18,16 @@ final class CertificatesApiTest {
 
     private static final String ALL = "/v1/clusters/self/certificates";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private void holds(String node, Use use, Duration left) {
-        Instant now = rig.time.instant();
+        Instant now = fixture.time.instant();
         Item item =
                 new Item(
                         use,
@@ -37,11 +37,11 @@ final class CertificatesApiTest {
                         ResourceSeeder.pin(node),
                         now.minus(Duration.ofHours(20)),
                         now.plus(left));
-        TransactionBuilder builder = new TransactionBuilder(rig.store.view());
+        TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
         builder.put(
                 ObservedCertificates.row(node),
                 Json.bytes(new ObservedCertificates(node, List.of(item), List.of())));
-        new ResourceSeeder(rig.store).commit(builder);
+        new ResourceSeeder(fixture.store).commit(builder);
     }
 
     private List<String> states() {
@@ -55,12 +55,12 @@ final class CertificatesApiTest {
 
     @Test
     void eachSaysWhatItIsWorth() {
-        holds(Rig.NODE, Use.NODE, Duration.ofHours(10));
+        holds(ApiFixture.NODE, Use.NODE, Duration.ofHours(10));
         holds("gone", Use.NODE, Duration.ofHours(10));
         assertThat(states()).containsExactly("gone revoked", "master-1 valid");
-        holds(Rig.NODE, Use.NODE, Duration.ofHours(1));
+        holds(ApiFixture.NODE, Use.NODE, Duration.ofHours(1));
         assertThat(states()).contains("master-1 expiresSoon");
-        holds(Rig.NODE, Use.NODE, Duration.ofHours(-1));
+        holds(ApiFixture.NODE, Use.NODE, Duration.ofHours(-1));
         assertThat(states()).contains("master-1 expired");
     }
 
@@ -73,7 +73,7 @@ final class CertificatesApiTest {
         assertThat(root.post(path, "{\"what\":\"nodes\",\"node\":\"m9\"}").status()).isEqualTo(404);
         assertThat(root.post(path, "{\"what\":\"nodes\",\"node\":\"m1\"}").code())
                 .isEqualTo("node_not_ready");
-        Caller.Answer begun = root.post(path, "{\"what\":\"authority\"}");
+        TestApiClient.Answer begun = root.post(path, "{\"what\":\"authority\"}");
         assertThat(begun.status()).as(begun.text()).isEqualTo(202);
         assertThat(begun.json().path("type").asString()).isEqualTo("authority-rotation");
         assertThat(root.post(path, "{\"what\":\"nodes\"}").code()).isEqualTo("rotation_under_way");

@@ -24,12 +24,12 @@ final class CloudClustersTest {
             """;
 
     private final CloudStub stub = new CloudStub();
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
         stub.close();
     }
 
@@ -42,13 +42,13 @@ final class CloudClustersTest {
     }
 
     private void added() {
-        Caller.Answer answer = root.post(CLOUDS, north());
+        TestApiClient.Answer answer = root.post(CLOUDS, north());
         assertThat(answer.status()).as(answer.text()).isEqualTo(201);
         assertThat(answer.text()).doesNotContain("right");
     }
 
     private String made() {
-        Caller.Answer answer = root.post(CLUSTERS, SHOP);
+        TestApiClient.Answer answer = root.post(CLUSTERS, SHOP);
         assertThat(answer.status()).as(answer.text()).isEqualTo(202);
         return CLUSTERS + "/shop/" + answer.json().at("/parameters/cluster").asString("");
     }
@@ -61,7 +61,7 @@ final class CloudClustersTest {
                         List.of("\"backend\"", "\"moon\"", "network"),
                         List.of("http://", "ftp://", "authUrl"),
                         List.of("\"demo\", \"secret\"", "\"\", \"secret\"", "project"))) {
-            Caller.Answer answer = root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer = root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isGreaterThanOrEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("\"wrong\"");
         }
@@ -86,11 +86,11 @@ final class CloudClustersTest {
                                 "\"maxSize\": 4, \"scaleBy\": \"requests:5\", \"port\"",
                                 "scaleBy"),
                         List.of("openstack", "workers", "image"))) {
-            Caller.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
         }
-        Caller.Answer shop = root.get(made());
+        TestApiClient.Answer shop = root.get(made());
         JsonNode elastic = shop.json().path("elastic");
         assertThat(elastic.path("cloudName").asString("")).isEqualTo("north");
         assertThat(elastic.path("imageName").asString("")).isEqualTo("app-v1");
@@ -120,7 +120,7 @@ final class CloudClustersTest {
                                 "\"maxSize\"",
                                 "\"scaleBy\": \"requests:5\", \"maxSize\"",
                                 "scaleBy"))) {
-            Caller.Answer answer = root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer = root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2));
         }
@@ -154,7 +154,7 @@ final class CloudClustersTest {
     }
 
     private LaunchSettings.CpuReporting cpuReporting() {
-        var shop = new Resources(rig.store.view()).find(Type.CLUSTER, "shop");
+        var shop = new Resources(fixture.store.view()).find(Type.CLUSTER, "shop");
         return shop.spec().elastic().orElseThrow().member().setting().cpuReporting();
     }
 }

@@ -17,12 +17,12 @@ import tools.jackson.databind.JsonNode;
 final class ConfirmingTest {
     private static final String SELF = "/v1/clusters/self";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @BeforeEach
     void worker() {
-        new ResourceSeeder(rig.store)
+        new ResourceSeeder(fixture.store)
                 .node("w1", NodeRole.WORKER)
                 .status(
                         Kind.NODE,
@@ -33,11 +33,11 @@ final class ConfirmingTest {
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private JsonNode swap() {
-        Caller.Answer begun = root.post(SELF + "/nodes/w1:makeMaster", "{}");
+        TestApiClient.Answer begun = root.post(SELF + "/nodes/w1:makeMaster", "{}");
         assertThat(begun.status()).as(begun.text()).isEqualTo(202);
         return begun.json();
     }
@@ -50,7 +50,7 @@ final class ConfirmingTest {
         return root.get(of(operation, "/code")).json().path("code").asString();
     }
 
-    private Caller.Answer confirm(JsonNode operation, String code) {
+    private TestApiClient.Answer confirm(JsonNode operation, String code) {
         return root.post(of(operation, ":confirm"), "{\"code\":\"%s\"}".formatted(code));
     }
 
@@ -62,7 +62,7 @@ final class ConfirmingTest {
         assertThat(operation.toString()).doesNotContain(code);
         assertThat(root.get("/v1/audit").text()).doesNotContain(code);
 
-        Caller.Answer wrong = confirm(operation, code + "0");
+        TestApiClient.Answer wrong = confirm(operation, code + "0");
         assertThat(wrong.status()).isEqualTo(403);
         assertThat(wrong.json().path("detail").asString()).contains("4 more times");
         JsonNode given = confirm(operation, code).json();
@@ -87,7 +87,7 @@ final class ConfirmingTest {
     void aCodeThatComesTooLateIsWorthNothing() {
         JsonNode operation = swap();
         String code = code(operation);
-        rig.time.step(Duration.ofMinutes(10));
+        fixture.time.step(Duration.ofMinutes(10));
         assertThat(confirm(operation, code).code()).isEqualTo("no_code_awaited");
     }
 
@@ -99,7 +99,7 @@ final class ConfirmingTest {
                         .json()
                         .path("token")
                         .asString();
-        Caller admin = rig.caller().with("Authorization", "Bearer " + token);
+        TestApiClient admin = fixture.caller().with("Authorization", "Bearer " + token);
         assertThat(admin.get(of(operation, "")).status()).isEqualTo(200);
         assertThat(admin.get(of(operation, "/code")).code()).isEqualTo("root_only");
     }
@@ -108,7 +108,7 @@ final class ConfirmingTest {
     void theTopologyIsLockedAndTheLockNamesTheOperation() {
         JsonNode operation = swap();
         for (String verb : List.of(":makeMaster", ":drain")) {
-            Caller.Answer locked = root.post(SELF + "/nodes/w1" + verb, "{}");
+            TestApiClient.Answer locked = root.post(SELF + "/nodes/w1" + verb, "{}");
             assertThat(locked.status()).isEqualTo(423);
             assertThat(locked.text()).contains(operation.path("name").asString());
         }
@@ -119,7 +119,7 @@ final class ConfirmingTest {
     @Test
     void whoIsNoWorkerTakesNothingOver() {
         assertThat(root.post(SELF + "/nodes/nobody:makeMaster", "{}").status()).isEqualTo(404);
-        new ResourceSeeder(rig.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
+        new ResourceSeeder(fixture.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
         assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code())
                 .isEqualTo("node_not_ready");
         assertThat(root.post(SELF + "/nodes/v1:makeMaster", "{}").code()).isEqualTo("not_a_worker");

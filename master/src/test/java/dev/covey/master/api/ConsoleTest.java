@@ -7,18 +7,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class ConsoleTest {
-    private final Rig rig = new Rig();
-    private final Caller browser = rig.start().with("Accept", "text/html");
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient browser = fixture.start().with("Accept", "text/html");
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
     void everyPageIsTheOneDocumentUnderAStrictPolicy() {
         for (String path : new String[] {"/", "/nodes", "/users/ann", "/index.html"}) {
-            Caller.Answer page = browser.get(path);
+            TestApiClient.Answer page = browser.get(path);
             assertThat(page.status()).as(path).isEqualTo(200);
             assertThat(page.text()).contains("Test console");
             assertThat(page.header("Content-Security-Policy"))
@@ -31,13 +31,13 @@ final class ConsoleTest {
 
     @Test
     void whatHasAHashInItsNameIsKeptAndCompressed() {
-        Caller.Answer script = browser.get("/assets/app-B1gHash9.js");
+        TestApiClient.Answer script = browser.get("/assets/app-B1gHash9.js");
         assertThat(script.header("Cache-Control")).contains("immutable");
         assertThat(script.text()).contains("console.log");
-        Caller.Answer zipped =
+        TestApiClient.Answer zipped =
                 browser.with("Accept-Encoding", "gzip").get("/assets/app-B1gHash9.js");
         assertThat(zipped.header("Content-Encoding")).isEqualTo("gzip");
-        Caller.Answer same =
+        TestApiClient.Answer same =
                 browser.with("If-None-Match", script.header("ETag")).get("/assets/app-B1gHash9.js");
         assertThat(same.status()).isEqualTo(304);
     }
@@ -62,7 +62,7 @@ final class ConsoleTest {
 
     @Test
     void headIsGetWithoutABody() {
-        Caller root = browser.root();
+        TestApiClient root = browser.root();
         root.post("/v1/clusters/self/users", "{\"name\":\"ann\"}");
         String url =
                 root.get("/v1/clusters/self/users/ann/link")
@@ -70,10 +70,10 @@ final class ConsoleTest {
                         .path("subscriptionUrl")
                         .asString();
         String path = url.substring(url.indexOf("/sub/"));
-        Caller app = browser.with("Accept", "*/*");
+        TestApiClient app = browser.with("Accept", "*/*");
         for (String each : new String[] {path, "/healthz", "/", "/install.sh"}) {
-            Caller.Answer get = app.get(each);
-            Caller.Answer head = app.send("HEAD", each, Optional.empty());
+            TestApiClient.Answer get = app.get(each);
+            TestApiClient.Answer head = app.send("HEAD", each, Optional.empty());
             assertThat(head.status()).as(each).isEqualTo(200);
             assertThat(head.text()).isEmpty();
             assertThat(head.header("Content-Type")).isEqualTo(get.header("Content-Type"));

@@ -25,12 +25,12 @@ final class ElasticClustersTest {
              "environment": {"KEY": "hush"}}\
             """;
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @BeforeEach
     void seed() {
-        ResourceSeeder seed = new ResourceSeeder(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store);
         seed.create("one", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         seed.create("two", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         seed.create("half", new ImageSpec("c".repeat(64), 1, ImageSpec.Layout.ROOT, false));
@@ -39,7 +39,7 @@ final class ElasticClustersTest {
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private JsonNode shop() {
@@ -57,7 +57,7 @@ final class ElasticClustersTest {
     }
 
     private String made() {
-        Caller.Answer made = root.post(CLUSTERS, SHOP);
+        TestApiClient.Answer made = root.post(CLUSTERS, SHOP);
         assertThat(made.status()).as(made.text()).isEqualTo(202);
         assertThat(made.json().path("type").asString("")).isEqualTo("cluster-rollout");
         return CLUSTERS + "/shop/" + shop().path("id").asString("");
@@ -65,7 +65,7 @@ final class ElasticClustersTest {
 
     @Test
     void itIsShownAsItWasMadeWithoutItsSecrets() {
-        Caller.Answer shop = root.get(made());
+        TestApiClient.Answer shop = root.get(made());
         JsonNode elastic = shop.json().path("elastic");
         assertThat(elastic.path("minSize").asInt(0)).isEqualTo(2);
         assertThat(elastic.path("maxSize").asInt(0)).isEqualTo(2);
@@ -110,7 +110,7 @@ final class ElasticClustersTest {
         ElasticState state =
                 ElasticState.first(2)
                         .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
-        new ResourceSeeder(rig.store).commit(new TransactionBuilder(rig.store.view()).put(state.put(id)));
+        new ResourceSeeder(fixture.store).commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
         assertThat(
                         root.patch(shop, "{\"image\": \"two\"}")
@@ -147,7 +147,7 @@ final class ElasticClustersTest {
                         List.of("\"port\": 80", "\"port\": 80, \"provider\": \"moon\"", "provider"),
                         List.of("\"one\"", "\"half\"", "half"),
                         List.of("\"one\"", "\"none\"", "none"))) {
-            Caller.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
         }

@@ -16,31 +16,31 @@ import tools.jackson.databind.JsonNode;
 final class FleetTest {
 
     private static final String ALL = "/v1/clusters";
-    private static final String OTHER = ALL + "/other/" + OtherCluster.ID;
+    private static final String OTHER = ALL + "/other/" + LinkedClusterFixture.ID;
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
-    private final OtherCluster other = new OtherCluster();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+    private final LinkedClusterFixture other = new LinkedClusterFixture();
 
     @AfterEach
     void stop() {
         other.close();
-        rig.close();
+        fixture.close();
     }
 
     private void link() {
-        Caller.Answer linked = root.post(ALL, other.link(other.token("admin")));
+        TestApiClient.Answer linked = root.post(ALL, other.link(other.token("admin")));
         assertThat(linked.status()).as(linked.text()).isEqualTo(202);
         assertThat(linked.json().path("type").asString()).isEqualTo("cluster-link");
     }
 
-    private Caller viewer() {
+    private TestApiClient viewer() {
         String token =
                 root.post("/v1/tokens", "{\"name\":\"eye\",\"role\":\"viewer\"}")
                         .json()
                         .path("token")
                         .asString();
-        return rig.caller().with("Authorization", "Bearer " + token);
+        return fixture.caller().with("Authorization", "Bearer " + token);
     }
 
     @Test
@@ -55,14 +55,14 @@ final class FleetTest {
         assertThat(card.at("/counts/masters").asInt()).isEqualTo(1);
         assertThat(card.at("/link/reached").asBoolean()).isTrue();
         assertThat(card.at("/link/seenAt").asString()).isNotEmpty();
-        assertThat(root.get(OTHER).json().path("id").asString()).isEqualTo(OtherCluster.ID);
+        assertThat(root.get(OTHER).json().path("id").asString()).isEqualTo(LinkedClusterFixture.ID);
         assertThat(root.get("/v1/audit").text()).contains("cluster.link");
     }
 
     @Test
     void whatIsBelowItIsAskedOfItself() throws IOException {
         link();
-        Caller.Answer made = root.post(OTHER + "/users", "{\"name\":\"ann\"}");
+        TestApiClient.Answer made = root.post(OTHER + "/users", "{\"name\":\"ann\"}");
         assertThat(made.status()).as(made.text()).isEqualTo(201);
         assertThat(root.get(OTHER + "/users/ann").status()).isEqualTo(200);
         assertThat(root.get("/v1/clusters/self/users/ann").status()).isEqualTo(404);
@@ -78,14 +78,14 @@ final class FleetTest {
     void aViewerHereIsNoMoreThere() {
         link();
         root.post(OTHER + "/users", "{\"name\":\"ann\"}");
-        Caller viewer = viewer();
+        TestApiClient viewer = viewer();
         assertThat(viewer.get(OTHER + "/users").status()).isEqualTo(200);
         assertThat(viewer.post(OTHER + "/users", "{\"name\":\"ben\"}").code()).isEqualTo("viewer");
         assertThat(root.get(OTHER + "/users/ann/link").status()).isEqualTo(200);
         assertThat(viewer.get(OTHER + "/users/ann/link").code()).isEqualTo("viewer");
         assertThat(viewer.post(ALL, other.link("x")).code()).isEqualTo("viewer");
         assertThat(viewer.delete(OTHER).code()).isEqualTo("viewer");
-        assertThat(rig.caller().get(OTHER + "/users").status()).isEqualTo(401);
+        assertThat(fixture.caller().get(OTHER + "/users").status()).isEqualTo(401);
     }
 
     @Test
@@ -126,7 +126,7 @@ final class FleetTest {
         assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
         assertThat(root.delete(OTHER + "?forget=true").status()).isEqualTo(204);
         assertThat(root.get(OTHER).status()).isEqualTo(404);
-        assertThat(root.delete(ALL + "/x/" + Rig.CLUSTER).status()).isEqualTo(405);
+        assertThat(root.delete(ALL + "/x/" + ApiFixture.CLUSTER).status()).isEqualTo(405);
     }
 
     @Test
@@ -152,10 +152,10 @@ final class FleetTest {
                 "{\"name\":\"oslo\",\"server\":{\"host\":\"203.0.113.9\",\"password\":\"p\"%s}}";
         assertThat(root.post(ALL, body.formatted("")).code()).isEqualTo("host_key_unconfirmed");
         String key = ",\"hostKey\":\"SHA256:" + "a".repeat(43) + "\"";
-        Caller.Answer started = root.post(ALL, body.formatted(key));
+        TestApiClient.Answer started = root.post(ALL, body.formatted(key));
         assertThat(started.status()).as(started.text()).isEqualTo(202);
         assertThat(started.json().path("type").asString()).isEqualTo("cluster-connect");
         assertThat(started.text()).doesNotContain("password");
-        assertThat(rig.remembered).hasSize(1);
+        assertThat(fixture.remembered).hasSize(1);
     }
 }

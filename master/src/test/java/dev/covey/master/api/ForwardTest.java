@@ -1,12 +1,12 @@
 package dev.covey.master.api;
 
-import dev.covey.master.api.door.Forwarder;
+import dev.covey.master.api.door.ActiveMasterForwarder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.master.api.forward.MasterForwarder;
-import dev.covey.master.api.server.Bounds;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.api.forward.HttpsMasterForwarder;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
@@ -47,14 +47,14 @@ final class ForwardTest {
     private static final String USERS = "/v1/clusters/self/users";
 
     private final MemoryCluster cluster = MemoryCluster.of("m1", "m2");
-    private final Rig active = elected();
+    private final ApiFixture active = elected();
     private final P256Key standbyKey = P256Key.generate();
-    private final Rig standby =
-            new Rig(
+    private final ApiFixture standby =
+            new ApiFixture(
                     cluster.store("m2"),
                     "m2",
                     reader ->
-                            new MasterForwarder(
+                            new HttpsMasterForwarder(
                                     reader,
                                     cluster.store("m2").leadership(),
                                     "m2",
@@ -62,9 +62,9 @@ final class ForwardTest {
                                     client(),
                                     Thread::startVirtualThread));
 
-    private Rig elected() {
+    private ApiFixture elected() {
         cluster.elect("m1");
-        return new Rig(cluster.store("m1"), "m1", _ -> Forwarder.NONE)
+        return new ApiFixture(cluster.store("m1"), "m1", _ -> ActiveMasterForwarder.NONE)
                 .found();
     }
 
@@ -96,7 +96,7 @@ final class ForwardTest {
 
     private SSLContext server() {
         return TlsContexts.context(
-                shown(PeerName.server(Rig.CLUSTER, "m1"), P256Key.generate()),
+                shown(PeerName.server(ApiFixture.CLUSTER, "m1"), P256Key.generate()),
                 new HttpsTrustManager(
                         this::authorities,
                         Set.of(PeerName.Kind.NODE),
@@ -106,13 +106,13 @@ final class ForwardTest {
 
     private SSLContext client() {
         return TlsContexts.context(
-                shown(PeerName.node(Rig.CLUSTER, "m2"), standbyKey),
+                shown(PeerName.node(ApiFixture.CLUSTER, "m2"), standbyKey),
                 HttpsTrustManager.ofServers(this::authorities, active.time));
     }
 
     /** Both masters run; the standby finds the active one by its row. */
-    private Caller start() {
-        int port = active.start(Optional.of(server()), Bounds.PUBLIC);
+    private TestApiClient start() {
+        int port = active.start(Optional.of(server()), HttpLimits.PUBLIC);
         TransactionBuilder builder = new TransactionBuilder(active.store.view());
         var m1 = new Resources(active.store.view()).require(Type.NODE, "m1");
         builder.update(m1, node(port, ResourceSeeder.pin("m1")));
@@ -137,8 +137,8 @@ final class ForwardTest {
 
     @Test
     void aStandbyHasWritesDoneByTheActiveMasterInTheCallersName() {
-        Caller root = start();
-        Caller.Answer made = root.post(USERS, "{\"name\":\"ann\"}");
+        TestApiClient root = start();
+        TestApiClient.Answer made = root.post(USERS, "{\"name\":\"ann\"}");
         assertThat(made.status()).as(made.text()).isEqualTo(201);
         assertThat(made.header("ETag")).isNotEmpty();
         assertThat(root.get(USERS + "/ann").status()).isEqualTo(200);
@@ -150,7 +150,7 @@ final class ForwardTest {
 
     @Test
     void streamsComeThrough() throws IOException {
-        Caller root = start();
+        TestApiClient root = start();
         try (EventReader events = root.events("/v1/clusters/self/watch?kinds=users,metrics")) {
             events.next(e -> e.name().equals("synced"));
             root.post(USERS, "{\"name\":\"ann\"}");
@@ -162,8 +162,8 @@ final class ForwardTest {
     @Test
     void aStandbyHasTheFiguresOfTheActiveMasterWhileThereIsOne() {
         start();
-        NodeFigures figures =
-                new NodeFigures(
+        NodeMetrics figures =
+                new NodeMetrics(
                         "m1",
                         0.5,
                         1,
@@ -175,25 +175,25 @@ final class ForwardTest {
                         7,
                         active.time.instant(),
                         Optional.of(-12L),
-                        List.of(new NodeFigures.InboundFigures("i", 2, 3)),
+                        List.of(new NodeMetrics.InboundMetrics("i", 2, 3)),
                         List.of(
-                                new NodeFigures.LinkFigures(
+                                new NodeMetrics.LinkMetrics(
                                         "m2", "10.0.0.2", true, false, 400, 0.5)),
                         List.of(
-                                new NodeFigures.InstanceFigures(
+                                new NodeMetrics.InstanceMetrics(
                                         "web-1",
                                         0.25,
                                         9,
-                                        new NodeFigures.ContentionFigures(0.5, 0.5, 1))),
+                                        new NodeMetrics.ContentionFigures(0.5, 0.5, 1))),
                         List.of());
-        active.telemetry.heard(new NodeFigures.Beat(figures, Set.of()));
+        active.telemetry.update(new NodeMetrics.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> assertThat(standby.telemetry.latest()).containsExactly(figures));
-        active.telemetry.gone("m1");
+        active.telemetry.remove("m1");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(standby.telemetry.latest()).isEmpty());
-        active.telemetry.heard(new NodeFigures.Beat(figures, Set.of()));
+        active.telemetry.update(new NodeMetrics.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(standby.telemetry.latest()).hasSize(1));
         cluster.depose();
@@ -203,13 +203,13 @@ final class ForwardTest {
 
     @Test
     void withoutAnActiveMasterNothingIsWrittenAndReadsSayHowOldTheyAre() {
-        Caller root = start();
+        TestApiClient root = start();
         root.post(USERS, "{\"name\":\"ann\"}");
         cluster.depose();
-        Caller.Answer refused = root.post(USERS, "{\"name\":\"ben\"}");
+        TestApiClient.Answer refused = root.post(USERS, "{\"name\":\"ben\"}");
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Retry-After")).isNotEmpty();
-        Caller.Answer stale = root.get(USERS);
+        TestApiClient.Answer stale = root.get(USERS);
         assertThat(stale.status()).isEqualTo(200);
         assertThat(stale.header("Covey-Stale-Seconds")).isNotEmpty();
         assertThat(root.with("Covey-Allow-Stale", "false").get(USERS).status()).isEqualTo(503);
@@ -218,7 +218,7 @@ final class ForwardTest {
 
     @Test
     void aWriteWaitsForTheNextActiveMaster() {
-        Caller root = start();
+        TestApiClient root = start();
         cluster.depose();
         // The delay is the fault here: an election that takes a moment.
         CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)
@@ -229,7 +229,7 @@ final class ForwardTest {
 
     @Test
     void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
-        Caller root = start();
+        TestApiClient root = start();
         assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean()).isTrue();
         cluster.depose();
         JsonNode status = root.get("/v1/status").json();

@@ -28,8 +28,8 @@ final class InstanceConsoleTest {
 
     private static final String BLOG = "/v1/clusters/self/instances/blog";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @BeforeEach
     void place() {
@@ -44,18 +44,18 @@ final class InstanceConsoleTest {
                         InstanceSpec.Placement.NONE,
                         InstanceClass.KEEP,
                         LaunchSettings.NONE);
-        TransactionBuilder builder = new TransactionBuilder(rig.store.view());
-        builder.create(ResourceMeta.first("b1", "blog", rig.time.instant()), spec);
-        builder.create(ResourceMeta.first("b2", "nowhere", rig.time.instant()), spec);
+        TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
+        builder.create(ResourceMeta.first("b1", "blog", fixture.time.instant()), spec);
+        builder.create(ResourceMeta.first("b2", "nowhere", fixture.time.instant()), spec);
         builder.status(
                 new Key(Kind.INSTANCE, "b1"),
                 new InstanceStatus(InstanceStatus.State.RUNNING, "w1", ""));
-        new ResourceSeeder(rig.store).commit(builder);
+        new ResourceSeeder(fixture.store).commit(builder);
     }
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private static Said.Builder output(String text) {
@@ -64,32 +64,32 @@ final class InstanceConsoleTest {
 
     @Test
     void aLogIsPassedOnToItsEnd() {
-        rig.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
-        Caller.Answer log = root.get(BLOG + "/log?lines=5");
+        fixture.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
+        TestApiClient.Answer log = root.get(BLOG + "/log?lines=5");
         assertThat(log.text()).contains("event: output\ndata: {\"data\":\"aGk=\"}", "event: end");
-        assertThat(rig.worker.asked.getFirst().getReadLog().getLines()).isEqualTo(5);
-        assertThat(rig.worker.asked.getFirst().getInstance()).isEqualTo("b1");
+        assertThat(fixture.worker.asked.getFirst().getReadLog().getLines()).isEqualTo(5);
+        assertThat(fixture.worker.asked.getFirst().getInstance()).isEqualTo("b1");
     }
 
     @Test
     void whatAWorkerCannotDoIsSaidAtOnce() {
-        rig.worker.says = _ -> List.of(Said.newBuilder().setFailure("It is stopped: start it."));
-        Caller.Answer restart = root.post(BLOG + ":restart", "{}");
+        fixture.worker.says = _ -> List.of(Said.newBuilder().setFailure("It is stopped: start it."));
+        TestApiClient.Answer restart = root.post(BLOG + ":restart", "{}");
         assertThat(restart.status()).isEqualTo(502);
         assertThat(restart.text()).contains("It is stopped: start it.");
     }
 
     @Test
     void aWorkerThatFallsSilentEndsTheLogWithAReason() {
-        rig.worker.says = _ -> List.of(output("hi"));
+        fixture.worker.says = _ -> List.of(output("hi"));
         assertThat(root.get(BLOG + "/log").text())
                 .contains("event: failure", "connection to its worker was lost");
     }
 
     @Test
     void aCommandIsNotedWithoutItsArguments() {
-        rig.worker.says = _ -> List.of(Said.newBuilder().setExitCode(3));
-        Caller.Answer run = root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
+        fixture.worker.says = _ -> List.of(Said.newBuilder().setExitCode(3));
+        TestApiClient.Answer run = root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
         assertThat(run.text()).contains("event: begun", "{\"code\":3}");
         assertThat(root.get("/v1/clusters/self/events").text())
                 .contains("runs login in instance 'blog'")
@@ -111,22 +111,22 @@ final class InstanceConsoleTest {
         assertThat(root.get(BLOG.replace("blog", "nowhere") + "/log").code())
                 .isEqualTo("not_placed");
         assertThat(root.post(BLOG + "/commands/none", "{\"input\":\"\"}").status()).isEqualTo(404);
-        assertThat(rig.worker.asked).isEmpty();
+        assertThat(fixture.worker.asked).isEmpty();
     }
 
     private void recordFailure(String id, String name) {
         var failure =
-                new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", rig.time.instant());
-        new ResourceSeeder(rig.store)
+                new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", fixture.time.instant());
+        new ResourceSeeder(fixture.store)
                 .commit(
-                        new TransactionBuilder(rig.store.view())
+                        new TransactionBuilder(fixture.store.view())
                                 .put(InstanceFailure.PREFIX + id, Json.bytes(failure)));
     }
 
     @Test
     void theReasonOfAFailureIsShownEvenWithoutItsLog() {
         recordFailure("g1", "gone");
-        rig.worker.says = _ -> List.of(Said.newBuilder().setFailure("No log."));
+        fixture.worker.says = _ -> List.of(Said.newBuilder().setFailure("No log."));
         assertThat(root.get("/v1/clusters/self/instance-failures").text()).contains("Code 1.");
         assertThat(root.get(BLOG.replace("blog", "gone") + "/log").text())
                 .contains("Code 1.", "No log.");
@@ -137,10 +137,10 @@ final class InstanceConsoleTest {
     void anExistingInstanceHidesAFailedOneOfItsNameUnlessThatIsRequested() {
         assertThat(root.get(BLOG + "/log?failed=true").code()).isEqualTo("not_failed");
         recordFailure("b0", "blog");
-        rig.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
+        fixture.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
         assertThat(root.get(BLOG + "/log").text()).doesNotContain("event: errors");
         assertThat(root.get(BLOG + "/log?failed=true").text()).contains("event: errors", "aGk=");
-        assertThat(rig.worker.asked)
+        assertThat(fixture.worker.asked)
                 .extracting(each -> each.getInstance())
                 .containsExactly("b1", "b0");
     }

@@ -29,14 +29,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class JoinTest {
     private static final String STRINGS = "/v1/clusters/self/join-strings";
 
-    private final Rig rig = new Rig();
-    private final Caller nobody = rig.start();
-    private final Caller root = nobody.root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient nobody = fixture.start();
+    private final TestApiClient root = nobody.root();
     private final P256Key key = P256Key.generate();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private JoinString invite(String body) {
@@ -65,7 +65,7 @@ final class JoinTest {
                 .put("agents", 8444)
                 .put("raft", 8445)
                 .put("inbound", 443);
-        body.put("zone", "z").put("version", "1").put("clockMillis", rig.time.millis());
+        body.put("zone", "z").put("version", "1").put("clockMillis", fixture.time.millis());
         return body;
     }
 
@@ -74,18 +74,18 @@ final class JoinTest {
         JoinString string = invite("{\"role\":\"worker\"}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker");
         JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
-        assertThat(papers.path("clusterId").asString()).isEqualTo(Rig.CLUSTER);
+        assertThat(papers.path("clusterId").asString()).isEqualTo(ApiFixture.CLUSTER);
         assertThat(papers.has("sealedKeys")).isFalse();
         byte[] leaf = Base64.getDecoder().decode(papers.path("chain").get(0).asString());
         var certificate = PemCodec.certificate(leaf);
         String node = papers.path("nodeId").asString();
-        assertThat(PeerName.of(certificate)).contains(PeerName.node(Rig.CLUSTER, node));
+        assertThat(PeerName.of(certificate)).contains(PeerName.node(ApiFixture.CLUSTER, node));
         assertThat(certificate.getPublicKey()).isEqualTo(key.publicKey());
         JsonNode joined = root.get("/v1/clusters/self/nodes/" + node).json();
         assertThat(joined.path("keyPin").asString()).isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
 
         ObjectNode again = request(string, P256Key.generate(), "192.0.2.10", "worker");
-        Caller.Answer used = nobody.post("/v1/join", Json.text(again));
+        TestApiClient.Answer used = nobody.post("/v1/join", Json.text(again));
         assertThat(used.status()).isEqualTo(403);
         assertThat(used.code()).isEqualTo("join_string_used");
     }
@@ -96,9 +96,9 @@ final class JoinTest {
         ObjectNode body = request(string, key, "192.0.2.9", "master");
         JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
         byte[] box = Base64.getDecoder().decode(papers.path("sealedKeys").asString());
-        TrustBundle known = TrustBundle.of(rig.keys.authority().certificate());
+        TrustBundle known = TrustBundle.of(fixture.keys.authority().certificate());
         assertThat(MasterKeys.unwrap(box, key, known).authority().clusterId())
-                .isEqualTo(Rig.CLUSTER);
+                .isEqualTo(ApiFixture.CLUSTER);
     }
 
     @Test
@@ -117,7 +117,7 @@ final class JoinTest {
         ObjectNode broken = request(string, key, "192.0.2.9", "worker");
         broken.put("signingRequest", "AAAA");
         assertThat(nobody.post("/v1/join", Json.text(broken)).status()).isEqualTo(400);
-        rig.time.advance(Duration.ofHours(2));
+        fixture.time.advance(Duration.ofHours(2));
         ObjectNode expired = request(string, key, "192.0.2.9", "worker");
         assertThat(nobody.post("/v1/join", Json.text(expired)).code())
                 .isEqualTo("join_string_expired");
@@ -226,7 +226,7 @@ final class JoinTest {
         assertThat(nobody.post("/v1/join", Json.text(body)).status()).isEqualTo(409);
         JsonNode request = requests(string).get(0);
         assertThat(decide(root, string, request, "reject").status()).isEqualTo(200);
-        Caller.Answer refused = nobody.post("/v1/join", Json.text(body));
+        TestApiClient.Answer refused = nobody.post("/v1/join", Json.text(body));
         assertThat(refused.code()).isEqualTo("join_rejected");
         JsonNode check = nobody.post("/v1/join:check", Json.text(body)).json();
         assertThat(check.path("masters").isEmpty()).isTrue();
@@ -244,8 +244,8 @@ final class JoinTest {
         ObjectNode more = request(string, key, "192.0.2.99", "worker");
         assertThat(nobody.post("/v1/join", Json.text(more)).code()).isEqualTo("too_many_requests");
         JsonNode old = requests(string).get(0);
-        rig.time.advance(Duration.ofHours(1));
-        more.put("clockMillis", rig.time.millis());
+        fixture.time.advance(Duration.ofHours(1));
+        more.put("clockMillis", fixture.time.millis());
         assertThat(decide(root, string, old, "approve").code()).isEqualTo("not_waiting");
         assertThat(nobody.post("/v1/join", Json.text(more)).code()).isEqualTo("approval_awaited");
         assertThat(requests(string).size()).isEqualTo(1);
@@ -296,8 +296,8 @@ final class JoinTest {
                 .at("/status/requests");
     }
 
-    private static Caller.Answer decide(
-            Caller who, JoinString string, JsonNode request, String verb) {
+    private static TestApiClient.Answer decide(
+            TestApiClient who, JoinString string, JsonNode request, String verb) {
         String body = Json.text(Json.object().put("request", request.path("id").asString("")));
         return who.post("%s/%s:%s".formatted(STRINGS, string.secretId(), verb), body);
     }

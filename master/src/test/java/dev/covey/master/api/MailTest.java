@@ -2,7 +2,7 @@ package dev.covey.master.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.mail.PlayedMailServer;
+import dev.covey.master.mail.FakeMailServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,13 +13,13 @@ final class MailTest {
     private static final String MAIL = CLUSTER + "/mail";
     private static final String SECRET = "correct horse";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
-    private final PlayedMailServer server = new PlayedMailServer("127.0.0.1");
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+    private final FakeMailServer server = new FakeMailServer("127.0.0.1");
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
         server.close();
     }
 
@@ -46,12 +46,12 @@ final class MailTest {
         assertThat(root.put(MAIL, settings("")).json().at("/mail/to/0").asString())
                 .isEqualTo("ops@example.org");
 
-        Caller.Answer sent = root.post(MAIL + ":test", "");
+        TestApiClient.Answer sent = root.post(MAIL + ":test", "");
         assertThat(sent.json().path("answer").asString()).isEqualTo("250 2.0.0 queued as 7");
         assertThat(server.taken.take()).contains("To: ops@example.org", "root@m1 asked");
 
         server.answers.put("MAIL", "550 5.7.1 go away");
-        Caller.Answer refused = root.post(MAIL + ":test", "");
+        TestApiClient.Answer refused = root.post(MAIL + ":test", "");
         assertThat(refused.code()).isEqualTo("mail_failed");
         assertThat(refused.text()).contains("go away");
 
@@ -69,7 +69,7 @@ final class MailTest {
                 .doesNotContain(SECRET);
 
         String elsewhere = login("").replace("127.0.0.1", "127.0.0.2");
-        Caller.Answer refused = root.put(MAIL, elsewhere);
+        TestApiClient.Answer refused = root.put(MAIL, elsewhere);
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.text()).contains("password");
     }
@@ -98,7 +98,7 @@ final class MailTest {
                         .json()
                         .path("token")
                         .asString();
-        Caller viewer = rig.caller().with("Authorization", "Bearer " + token);
+        TestApiClient viewer = fixture.caller().with("Authorization", "Bearer " + token);
         assertThat(viewer.put(MAIL, settings("")).status()).isEqualTo(403);
         assertThat(viewer.post(MAIL + ":test", "").status()).isEqualTo(403);
     }

@@ -20,24 +20,24 @@ import tools.jackson.databind.JsonNode;
 final class ResourcesTest {
     private static final String SELF = "/v1/clusters/self";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
     void aUserIsMadeChangedAndDeleted() {
-        Caller.Answer made =
+        TestApiClient.Answer made =
                 root.post(SELF + "/users", "{\"name\":\"ann\",\"dataLimitBytes\":1000}");
         assertThat(made.status()).isEqualTo(201);
         assertThat(made.json().path("number").asLong()).isEqualTo(1);
         String etag = made.header("ETag");
         assertThat(etag).isEqualTo("\"" + made.json().path("revision").asLong() + "\"");
 
-        Caller.Answer changed =
+        TestApiClient.Answer changed =
                 root.with("If-Match", etag)
                         .patch(
                                 SELF + "/users/ann",
@@ -50,7 +50,7 @@ final class ResourcesTest {
                                 .patch(SELF + "/users/anne", "{\"note\":\"x\"}")
                                 .status())
                 .isEqualTo(412);
-        Caller.Answer never = root.patch(SELF + "/users/anne", "{\"expiresAt\":null}");
+        TestApiClient.Answer never = root.patch(SELF + "/users/anne", "{\"expiresAt\":null}");
         assertThat(never.json().has("expiresAt")).isFalse();
         assertThat(root.delete(SELF + "/users/anne").status()).isEqualTo(204);
         assertThat(root.get(SELF + "/users/anne").status()).isEqualTo(404);
@@ -59,7 +59,7 @@ final class ResourcesTest {
     @Test
     void aNameIsTakenOnce() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
-        Caller.Answer again = root.post(SELF + "/routes", "{\"name\":\"west\"}");
+        TestApiClient.Answer again = root.post(SELF + "/routes", "{\"name\":\"west\"}");
         assertThat(again.status()).isEqualTo(409);
         assertThat(again.code()).isEqualTo("already_exists");
         root.post(SELF + "/routes", "{\"name\":\"east\"}");
@@ -77,7 +77,7 @@ final class ResourcesTest {
         assertThat(first.path("routeName").asString()).isEqualTo("west");
         assertThat(first.toString()).doesNotContain("privateKey", "sealed");
         int taken = first.path("port").asInt();
-        Caller.Answer clash = root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
+        TestApiClient.Answer clash = root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
         assertThat(clash.code()).isEqualTo("port_taken");
         assertThat(root.patch(SELF + "/inbounds/in-2", "{\"port\":8443}").code())
                 .isEqualTo("port_taken");
@@ -100,7 +100,7 @@ final class ResourcesTest {
                 .hasToString("[\"10.1.0.0/16\"]");
     }
 
-    private Caller.Answer inbound(String name) {
+    private TestApiClient.Answer inbound(String name) {
         return root.post(
                 SELF + "/inbounds",
                 ("{\"name\":\"%s\",\"node\":\"master-1\",\"masquerade\":\"a.example\","
@@ -111,9 +111,9 @@ final class ResourcesTest {
     @Test
     void aSiteThatCannotBeAMasqueradeIsRefusedUnlessForced() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
-        rig.site = SiteProbe.Finding.NO_TLS_1_3;
+        fixture.site = SiteProbe.Finding.NO_TLS_1_3;
         assertThat(inbound("in-1").code()).isEqualTo("masquerade_no_tls13");
-        rig.site = SiteProbe.Finding.UNREACHABLE;
+        fixture.site = SiteProbe.Finding.UNREACHABLE;
         assertThat(inbound("in-1").code()).isEqualTo("masquerade_unreachable");
         assertThat(
                         root.post(
@@ -137,7 +137,7 @@ final class ResourcesTest {
 
     @Test
     void theLastMasterStays() {
-        Caller.Answer refused = root.delete(SELF + "/nodes/master-1");
+        TestApiClient.Answer refused = root.delete(SELF + "/nodes/master-1");
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.code()).isEqualTo("last_master");
         assertThat(
@@ -167,18 +167,18 @@ final class ResourcesTest {
     void connectingNeedsAConfirmedHostKey() {
         String server =
                 "{\"name\":\"w\",\"server\":{\"host\":\"h.example\",\"password\":\"pw\"%s}}";
-        Caller.Answer unknown = root.post(SELF + "/nodes", server.formatted(""));
+        TestApiClient.Answer unknown = root.post(SELF + "/nodes", server.formatted(""));
         assertThat(unknown.status()).isEqualTo(409);
         assertThat(unknown.code()).isEqualTo("host_key_unconfirmed");
         String key = unknown.json().path("hostKey").asString();
-        Caller once = root.with("Request-Id", "connect-once");
+        TestApiClient once = root.with("Request-Id", "connect-once");
         String confirmed = server.formatted(",\"hostKey\":\"" + key + "\"");
-        Caller.Answer started = once.post(SELF + "/nodes", confirmed);
+        TestApiClient.Answer started = once.post(SELF + "/nodes", confirmed);
         assertThat(started.status()).isEqualTo(202);
         assertThat(started.json().path("type").asString()).isEqualTo("node-connect");
         assertThat(started.header("Location")).contains(started.json().path("id").asString());
         assertThat(started.text()).doesNotContain("pw\"");
-        assertThat(rig.remembered).hasSize(1);
+        assertThat(fixture.remembered).hasSize(1);
         assertThat(once.post(SELF + "/nodes", confirmed).header("Location"))
                 .isEqualTo(started.header("Location"));
     }
@@ -189,9 +189,9 @@ final class ResourcesTest {
                 root.patch(SELF, "{\"name\":\"flock\",\"profileTitle\":\"My VPN\"}").json();
         assertThat(changed.path("name").asString()).isEqualTo("flock");
         assertThat(changed.path("counts").path("masters").asInt()).isEqualTo(1);
-        assertThat(root.get("/v1/clusters/former/" + Rig.CLUSTER + "/nodes").status())
+        assertThat(root.get("/v1/clusters/former/" + ApiFixture.CLUSTER + "/nodes").status())
                 .isEqualTo(200);
-        assertThat(root.get("/v1/clusters/flock/" + Rig.CLUSTER).json().path("self").asBoolean())
+        assertThat(root.get("/v1/clusters/flock/" + ApiFixture.CLUSTER).json().path("self").asBoolean())
                 .isTrue();
         assertThat(root.get("/v1/clusters/flock/other-id/nodes").status()).isEqualTo(404);
         assertThat(root.get("/v1/clusters").json().path("items").size()).isEqualTo(1);
@@ -199,12 +199,12 @@ final class ResourcesTest {
 
     @Test
     void theSameRequestIdIsDoneOnce() {
-        Caller once = root.with("Request-Id", "r-1");
+        TestApiClient once = root.with("Request-Id", "r-1");
         JsonNode first = once.post(SELF + "/users", "{\"name\":\"ann\"}").json();
         JsonNode again = once.post(SELF + "/users", "{\"name\":\"ann\"}").json();
         assertThat(again.path("id")).isEqualTo(first.path("id"));
         assertThat(root.get(SELF + "/users").json().path("items").size()).isEqualTo(1);
-        Caller.Answer other = once.post(SELF + "/users", "{\"name\":\"ben\"}");
+        TestApiClient.Answer other = once.post(SELF + "/users", "{\"name\":\"ben\"}");
         assertThat(other.code()).isEqualTo("request_id_reused");
     }
 
@@ -226,13 +226,13 @@ final class ResourcesTest {
     @Test
     void aNodeKeepsTheRoleThatItJoinedWith() {
         String path = SELF + "/nodes/m1";
-        Caller.Answer same = root.patch(path, "{\"role\":\"worker,master\",\"zone\":\"a\"}");
+        TestApiClient.Answer same = root.patch(path, "{\"role\":\"worker,master\",\"zone\":\"a\"}");
         assertThat(same.status()).isEqualTo(200);
-        Caller.Answer other = root.patch(path, "{\"role\":\"witness\",\"zone\":\"b\"}");
+        TestApiClient.Answer other = root.patch(path, "{\"role\":\"witness\",\"zone\":\"b\"}");
         assertThat(other.status()).isEqualTo(409);
         assertThat(other.code()).isEqualTo("role_fixed");
         assertThat(other.json().path("detail").asString()).contains("join-info --role witness");
-        Caller.Answer less = root.patch(path, "{\"role\":\"worker\"}");
+        TestApiClient.Answer less = root.patch(path, "{\"role\":\"worker\"}");
         assertThat(less.json().path("detail").asString()).contains("covey master remove master-1");
         assertThat(root.get(path).json().path("zone").asString()).isEqualTo("a");
         assertThat(root.patch(path, "{\"role\":\"king\"}").status()).isEqualTo(400);
@@ -242,7 +242,7 @@ final class ResourcesTest {
     void aNodeIsReachedElsewhere() {
         String path = SELF + "/nodes/m1";
         JsonNode before = root.patch(path, "{\"publicAddress\":\"127.0.0.1\"}").json();
-        Caller.Answer moved =
+        TestApiClient.Answer moved =
                 root.patch(
                         path,
                         """
@@ -274,9 +274,9 @@ final class ResourcesTest {
                 "[{\"number\":0,\"address\":\"w1.example\"}] | 409",
             })
     void linksThatCannotBeAreRefused(String links, int status) {
-        new ResourceSeeder(rig.store).node("w1", NodeRole.WORKER);
+        new ResourceSeeder(fixture.store).node("w1", NodeRole.WORKER);
         JsonNode before = root.get(SELF + "/nodes/m1").json();
-        Caller.Answer answer = root.patch(SELF + "/nodes/m1", "{\"links\":" + links + "}");
+        TestApiClient.Answer answer = root.patch(SELF + "/nodes/m1", "{\"links\":" + links + "}");
         assertThat(answer.status()).as(answer.toString()).isEqualTo(status);
         assertThat(root.get(SELF + "/nodes/m1").json().path("links"))
                 .isEqualTo(before.path("links"));
@@ -285,7 +285,7 @@ final class ResourcesTest {
     @Test
     void aStandbyIsMadeTheActiveMaster() {
         assertThat(root.post(SELF + "/nodes/m1:makeMaster", "{}").status()).isEqualTo(200);
-        assertThat(rig.quorum.transfers).isEmpty();
+        assertThat(fixture.quorum.transfers).isEmpty();
         JsonNode masters = root.get(SELF + "/masters").json();
         assertThat(masters.path("quorum").path("ok").asBoolean()).isTrue();
         assertThat(masters.path("quorum").path("mayLose").asInt()).isZero();
@@ -297,16 +297,16 @@ final class ResourcesTest {
 
     @Test
     void whoMeetsAChangeOfTheLeadIsToldToAskAgain() {
-        new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER);
-        rig.quorum.standby("m2").depose();
-        Caller.Answer answer = root.post(SELF + "/nodes/m2:makeMaster", "{}");
+        new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
+        fixture.quorum.standby("m2").depose();
+        TestApiClient.Answer answer = root.post(SELF + "/nodes/m2:makeMaster", "{}");
         assertThat(answer.status()).as(answer.toString()).isEqualTo(503);
-        assertThat(rig.quorum.transfers).isEmpty();
+        assertThat(fixture.quorum.transfers).isEmpty();
     }
 
     @Test
     void aWorkerBecomesAMasterOnlyWhileItIsThere() {
-        ResourceSeeder seed = new ResourceSeeder(rig.store).node("w1", NodeRole.WORKER);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store).node("w1", NodeRole.WORKER);
         String body = "{\"node\":\"w1\"}";
         assertThat(root.post(SELF + "/masters", body).code()).isEqualTo("node_not_ready");
 
@@ -321,12 +321,12 @@ final class ResourcesTest {
 
     @Test
     void aMasterGoesUnnoticedOnlyWhereTheClusterSurvivesAsMuchWithoutIt() {
-        ResourceSeeder seed = new ResourceSeeder(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store);
         String last = SELF + "/masters/m1";
         assertThat(root.delete(last).code()).isEqualTo("last_voter");
         for (String standby : List.of("m2", "m3")) {
             seed.node(standby, NodeRole.MASTER);
-            rig.quorum.standby(standby);
+            fixture.quorum.standby(standby);
         }
         JsonNode plan = root.delete(SELF + "/masters/m2?plan=true").json();
         assertThat(plan.path("effects").toString()).contains("it may lose 0 more instead of 1");
@@ -343,12 +343,12 @@ final class ResourcesTest {
 
     @Test
     void anObserverIsAMasterThatIsToldApart() {
-        Caller.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
+        TestApiClient.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
-        ResourceSeeder seed = new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
         seed.change(Type.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         seed.status(Kind.NODE, "m2", ready());
-        rig.quorum.standby("m2");
+        fixture.quorum.standby("m2");
         assertThat(root.get(SELF + "/masters").json().path("items").toString())
                 .contains("\"observer\":true");
         assertThat(
@@ -361,9 +361,9 @@ final class ResourcesTest {
 
     @Test
     void aWitnessVotesAndIsNeverAMaster() {
-        ResourceSeeder seed = new ResourceSeeder(rig.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
         seed.status(Kind.NODE, "v1", ready());
-        rig.quorum.standby("m2").standby("v1");
+        fixture.quorum.standby("m2").standby("v1");
         JsonNode masters = root.get(SELF + "/masters").json();
         assertThat(masters.at("/quorum/mayLose").asInt()).isEqualTo(1);
         assertThat(masters.path("items").toString()).contains("\"state\":\"witness\"");

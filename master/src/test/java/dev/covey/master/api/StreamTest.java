@@ -2,7 +2,7 @@ package dev.covey.master.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.NodeMetrics;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Timeout;
 final class StreamTest {
     private static final String SELF = "/v1/clusters/self";
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
@@ -52,7 +52,7 @@ final class StreamTest {
             seen = events.next(e -> e.name().equals("synced")).id();
         }
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
-        Caller resuming = root.with("Last-Event-ID", seen);
+        TestApiClient resuming = root.with("Last-Event-ID", seen);
         try (EventReader events = resuming.events(SELF + "/routes?watch=true")) {
             EventReader.Event missed = events.next();
             assertThat(missed.name()).isEqualTo("put");
@@ -80,9 +80,9 @@ final class StreamTest {
             assertThat(one.name()).isIn(wanted);
             EventReader.Event route = events.next(e -> e.name().equals("routes.put"));
             assertThat(route.data().path("inbounds").size()).isEqualTo(1);
-            rig.telemetry.heard(
-                    new NodeFigures.Beat(
-                            new NodeFigures(
+            fixture.telemetry.update(
+                    new NodeMetrics.Beat(
+                            new NodeMetrics(
                                     "m1",
                                     0.5,
                                     1,
@@ -92,7 +92,7 @@ final class StreamTest {
                                     5,
                                     6,
                                     7,
-                                    rig.time.instant(),
+                                    fixture.time.instant(),
                                     Optional.empty(),
                                     List.of(),
                                     List.of(),
@@ -112,7 +112,7 @@ final class StreamTest {
                         .json()
                         .path("token")
                         .asString();
-        Caller viewer = root.with("Authorization", "Bearer " + token);
+        TestApiClient viewer = root.with("Authorization", "Bearer " + token);
         try (EventReader events = viewer.events(SELF + "/routes?watch=true")) {
             events.next(e -> e.name().equals("synced"));
             root.delete("/v1/tokens/t");
@@ -143,9 +143,9 @@ final class StreamTest {
     void whoBecomesAVoterIsTold() throws IOException {
         try (EventReader events = root.events(SELF + "/watch?kinds=nodes")) {
             events.next(e -> e.name().equals("synced"));
-            rig.quorum.standby("m2");
+            fixture.quorum.standby("m2");
             EventReader.Event told = events.next(e -> e.name().equals("nodes.put"));
-            assertThat(told.data().path("id").asString()).isEqualTo(Rig.NODE);
+            assertThat(told.data().path("id").asString()).isEqualTo(ApiFixture.NODE);
         }
     }
 

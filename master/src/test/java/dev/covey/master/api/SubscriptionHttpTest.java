@@ -20,9 +20,9 @@ import tools.jackson.databind.JsonNode;
 final class SubscriptionHttpTest {
     private static final String SELF = "/v1/clusters/self";
 
-    private final Rig rig = new Rig();
-    private final Caller nobody = rig.start();
-    private final Caller root = nobody.root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient nobody = fixture.start();
+    private final TestApiClient root = nobody.root();
 
     @BeforeEach
     void aWorkingInbound() {
@@ -36,18 +36,18 @@ final class SubscriptionHttpTest {
                         .json()
                         .path("id")
                         .asString();
-        ResourceSeeder seed = new ResourceSeeder(rig.store);
+        ResourceSeeder seed = new ResourceSeeder(fixture.store);
         seed.status(Kind.INBOUND, inbound, new InboundStatus(InboundStatus.State.ACTIVE, "", 1));
         seed.status(
                 Kind.NODE,
-                Rig.NODE,
-                new NodeStatus(NodeStatus.State.READY, rig.time.instant(), "", "1", List.of()));
+                ApiFixture.NODE,
+                new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of()));
         root.post(SELF + "/users", "{\"name\":\"ann\"}");
     }
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     private JsonNode links() {
@@ -61,7 +61,7 @@ final class SubscriptionHttpTest {
     @Test
     void whatAnApplicationFetchesIsWhatTheAdministratorSees() {
         JsonNode links = links();
-        Caller.Answer answer = nobody.get(path(links));
+        TestApiClient.Answer answer = nobody.get(path(links));
 
         assertThat(links.path("subscriptionUrl").asString())
                 .startsWith("https://203.0.113.7:8443/sub/");
@@ -76,8 +76,8 @@ final class SubscriptionHttpTest {
     @Test
     void headTellsAllButTheBody() {
         String path = path(links());
-        Caller.Answer get = nobody.get(path);
-        Caller.Answer head = nobody.send("HEAD", path, Optional.empty());
+        TestApiClient.Answer get = nobody.get(path);
+        TestApiClient.Answer head = nobody.send("HEAD", path, Optional.empty());
 
         assertThat(head.status()).isEqualTo(200);
         assertThat(head.response().body()).isEmpty();
@@ -89,7 +89,7 @@ final class SubscriptionHttpTest {
 
     @Test
     void aBrowserGetsAPageUnderItsOwnPolicy() {
-        Caller.Answer page = nobody.with("Accept", "text/html").get(path(links()));
+        TestApiClient.Answer page = nobody.with("Accept", "text/html").get(path(links()));
 
         assertThat(page.text()).contains("🇩🇪 Berlin", "<svg");
         assertThat(page.header("Content-Type")).isEqualTo("text/html; charset=utf-8");

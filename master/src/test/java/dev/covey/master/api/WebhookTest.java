@@ -29,8 +29,8 @@ final class WebhookTest {
             "thirty-two bytes are long enough".getBytes(StandardCharsets.UTF_8);
     private static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
 
-    private final Rig rig = new Rig();
-    private final Caller root = rig.start().root();
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
     private final BlockingQueue<Taken> taken = new LinkedBlockingQueue<>();
     private final HttpServer server;
     private volatile int answer = 204;
@@ -66,7 +66,7 @@ final class WebhookTest {
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
         server.stop(0);
     }
 
@@ -117,7 +117,7 @@ final class WebhookTest {
                     settings().replace(SECRET, "whsec_c2hvcnQ="),
                     settings().replace("}", ",\"severity\":\"loud\"}"),
                 }) {
-            Caller.Answer refused = root.put(WEBHOOK, bad);
+            TestApiClient.Answer refused = root.put(WEBHOOK, bad);
             assertThat(refused.status()).as(bad).isEqualTo(400);
             assertThat(refused.text()).doesNotContain("hidden-path", "c2hvcnQ");
         }
@@ -128,7 +128,7 @@ final class WebhookTest {
         root.put(WEBHOOK, settings());
         for (int status : new int[] {302, 410, 500}) {
             answer = status;
-            Caller.Answer refused = root.post(WEBHOOK + ":test", "");
+            TestApiClient.Answer refused = root.post(WEBHOOK + ":test", "");
             assertThat(refused.code()).isEqualTo("webhook_failed");
             assertThat(refused.text()).contains("HTTP status " + status).doesNotContain("hidden");
         }

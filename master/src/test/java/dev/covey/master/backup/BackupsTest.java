@@ -3,11 +3,11 @@ package dev.covey.master.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.backup.archive.Archive;
-import dev.covey.master.backup.record.SaveRecord;
-import dev.covey.master.command.Seals;
+import dev.covey.master.backup.archive.BackupArchive;
+import dev.covey.master.backup.record.BackupHistory;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.control.backups.BackupsController;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.master.control.operations.OperationsController;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.OperationSpec;
@@ -46,7 +46,7 @@ class BackupsTest {
 
     @TempDir Path disk;
     private Path place = Path.of("");
-    private Jobs jobs = new Jobs(List.of());
+    private JobRegistry jobs = new JobRegistry(List.of());
     private EngineFixture bench = new EngineFixture();
 
     @BeforeEach
@@ -54,13 +54,13 @@ class BackupsTest {
         place = disk.resolve("backups");
         MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
         jobs =
-                new Jobs(
+                new JobRegistry(
                         List.of(
                                 new BackupJob(
-                                        new BackupJob.Ports(
+                                        new BackupJob.Dependencies(
                                                 () -> contents(keys),
                                                 disk,
-                                                new Places(bench.clock),
+                                                new BackupTargetResolver(bench.clock),
                                                 new OpenSeals(),
                                                 IDS::secret))));
         bench = new EngineFixture(new BackupsController(), new OperationsController(jobs));
@@ -68,16 +68,16 @@ class BackupsTest {
         bench.settle();
     }
 
-    private Archive contents(MasterKeys keys) {
-        return new Archive(
-                new Archive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
+    private BackupArchive contents(MasterKeys keys) {
+        return new BackupArchive(
+                new BackupArchive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
                 bench.store.view().keys());
     }
 
     /** Seals as the seed does. */
-    private static final class OpenSeals implements Seals {
+    private static final class OpenSeals implements StoreSealer {
         @Override
         public SealedSecret seal(String row, String secret) {
             return ResourceSeeder.sealed(secret);
@@ -118,8 +118,8 @@ class BackupsTest {
         bench.settle();
     }
 
-    private SaveRecord record() {
-        return SaveRecord.of(bench.resources());
+    private BackupHistory record() {
+        return BackupHistory.of(bench.resources());
     }
 
     private List<Path> files() throws IOException {
@@ -137,12 +137,12 @@ class BackupsTest {
         Path file = files().getFirst();
         assertThat(Files.getPosixFilePermissions(file))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        Archive archive = Archive.read(file, PASSPHRASE);
+        BackupArchive archive = BackupArchive.read(file, PASSPHRASE);
         Resources saved = new Resources(new KeySpaceView(archive.state()));
         assertThat(saved.list(Type.USER)).extracting(user -> user.name()).containsExactly("anna");
         assertThat(archive.keys().authority().clusterId()).isEqualTo(CLUSTER);
         assertThat(archive.toString()).doesNotContain("PRIVATE");
-        assertThatThrownBy(() -> Archive.read(file, "another iron"))
+        assertThatThrownBy(() -> BackupArchive.read(file, "another iron"))
                 .isInstanceOf(ProblemException.class);
         assertThat(disk.resolve("backup.new")).doesNotExist();
     }
@@ -200,7 +200,7 @@ class BackupsTest {
         schedule(0, 1);
         Path elsewhere = disk.resolve("usb");
         for (int i = 0; i < 2; i++) {
-            Map<String, String> to = Map.of(SaveRecord.ELSEWHERE, elsewhere.toString());
+            Map<String, String> to = Map.of(BackupHistory.ELSEWHERE, elsewhere.toString());
             bench.seed.create("o" + i, OperationSpec.of(BackupSchedule.OPERATION, "", "anna", to));
             bench.settle();
             carryOut();

@@ -14,15 +14,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class AlertEventsTest {
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent register(String node) {
-        PlayedAgent agent = bench.agent(node).register();
+    private FakeAgent register(String node) {
+        FakeAgent agent = bench.agent(node).register();
         bench.settle();
         return agent;
     }
 
-    private void report(PlayedAgent agent, String kind, String text) {
+    private void report(FakeAgent agent, String kind, String text) {
         agent.say(
                 FromAgent.newBuilder()
                         .setReport(
@@ -40,7 +40,7 @@ final class AlertEventsTest {
     @Test
     void aFullDiskOnAMasterRaisesOneAlarmThatClears() {
         report(register("m1"), "disk_full", "The disk is full.");
-        PlayedAgent again = register("m1");
+        FakeAgent again = register("m1");
         report(again, "disk_full", "The disk is full.");
         report(again, "of_a_newer_version", "");
         assertThat(events())
@@ -51,7 +51,7 @@ final class AlertEventsTest {
 
     @Test
     void aNodeCannotFloodTheEvents() {
-        PlayedAgent agent = register("w1");
+        FakeAgent agent = register("w1");
         for (int i = 0; i < 30; i++) {
             report(agent, "machine_paused", i + "x".repeat(5000));
         }

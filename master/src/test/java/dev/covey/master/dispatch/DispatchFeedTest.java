@@ -15,10 +15,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class DispatchFeedTest {
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent registered(String node) {
-        PlayedAgent agent = bench.agent(node).register();
+    private FakeAgent registered(String node) {
+        FakeAgent agent = bench.agent(node).register();
         bench.settle();
         return agent;
     }
@@ -27,7 +27,7 @@ class DispatchFeedTest {
     void a_node_gets_its_inbounds_and_the_users_whose_routes_lead_to_it() {
         bench.seed.route("a").route("b").inbound("i1", "w1", "a").inbound("i2", "w2", "b");
         bench.activeUser("everywhere", 1).activeUser("only-a", 2, "a").activeUser("only-b", 3, "b");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
 
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/1", "user/2");
         assertThat(agent.inbound("i1").getPrivateKey()).isEqualTo("key of i1");
@@ -37,7 +37,7 @@ class DispatchFeedTest {
     @Test
     void a_node_without_inbounds_gets_nothing_but_is_told_so() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
 
         assertThat(agent.items).isEmpty();
         assertThat(agent.count(MessageCase.ASSIGNMENTS)).isEqualTo(1);
@@ -47,7 +47,7 @@ class DispatchFeedTest {
     void a_change_of_a_user_is_one_delta() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.activeUser("v", 2);
         bench.settle();
         bench.status("u", UserStatus.State.LIMITED);
@@ -62,7 +62,7 @@ class DispatchFeedTest {
     void a_user_who_is_disabled_is_cut_off_before_any_controller_has_judged_it() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.seed.change(
                 Type.USER,
                 "u",
@@ -89,7 +89,7 @@ class DispatchFeedTest {
         bench.activeUser("only-a", 1, "a")
                 .activeUser("only-b", 2, "b")
                 .activeUser("both", 3, "a", "b");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/1", "user/3");
 
         bench.seed.change(Type.INBOUND, "i1", s -> s.inRoute("b"));
@@ -105,7 +105,7 @@ class DispatchFeedTest {
     void the_last_inbound_takes_everybody_with_it() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.seed.delete(Type.INBOUND, "i1");
         bench.settle();
 
@@ -117,10 +117,10 @@ class DispatchFeedTest {
     void a_new_reign_resumes_an_agent_without_sending_anything() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
-        PlayedAgent before = registered("w1");
+        FakeAgent before = registered("w1");
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
-        PlayedAgent after = bench.agent("w1").register(before.hash.bytes(), 1);
+        FakeAgent after = bench.agent("w1").register(before.hash.bytes(), 1);
         bench.settle();
 
         assertThat(after.count(MessageCase.WELCOME)).isEqualTo(1);
@@ -141,7 +141,7 @@ class DispatchFeedTest {
         for (int n = 1; n <= 1200; n++) {
             bench.activeUser("u" + n, n);
         }
-        PlayedAgent agent = bench.agent("w1");
+        FakeAgent agent = bench.agent("w1");
         agent.jammed = true;
         agent.register();
         bench.settle();
@@ -168,7 +168,7 @@ class DispatchFeedTest {
             bench.activeUser("u" + n, n, routes);
         }
         bench.seed.inbound("i1", "w1", "a").inbound("i2", "w1", "");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         for (int round = 0; round < 300; round++) {
             agent.jammed = random.nextInt(3) == 0;
             disturb(random);
@@ -178,7 +178,7 @@ class DispatchFeedTest {
         }
         agent.unjam();
         bench.settle();
-        PlayedAgent fresh = bench.agent("w1").register();
+        FakeAgent fresh = bench.agent("w1").register();
         bench.settle();
 
         assertThat(agent.gaps).isZero();
@@ -205,7 +205,7 @@ class DispatchFeedTest {
     @Test
     void a_worker_learns_every_address_of_other_nodes_and_their_public_ports() {
         bench.seed.inbound("i1", "w1", "");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         Register.Builder register =
                 Register.newBuilder()
                         .setBootId("boot")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DispatchInstanceTest {
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
     private long beats;
 
     @BeforeEach
@@ -41,8 +41,8 @@ class DispatchInstanceTest {
                                 LaunchSettings.NONE));
     }
 
-    private PlayedAgent registered(String node) {
-        PlayedAgent agent = bench.agent(node).register();
+    private FakeAgent registered(String node) {
+        FakeAgent agent = bench.agent(node).register();
         bench.settle();
         return agent;
     }
@@ -52,7 +52,7 @@ class DispatchInstanceTest {
         bench.settle();
     }
 
-    private List<String> confirmed(PlayedAgent agent) {
+    private List<String> confirmed(FakeAgent agent) {
         Heartbeat.Builder beat = Heartbeat.newBuilder().setSeq(++beats).addSingletons("db");
         agent.say(FromAgent.newBuilder().setHeartbeat(beat));
         bench.settle();
@@ -61,8 +61,8 @@ class DispatchInstanceTest {
 
     @Test
     void an_instance_that_moves_is_taken_from_one_node_and_given_to_another() {
-        PlayedAgent one = registered("w1");
-        PlayedAgent two = registered("w2");
+        FakeAgent one = registered("w1");
+        FakeAgent two = registered("w2");
         is(State.PENDING, "w1");
         assertThat(one.items).containsKey("instance/db");
         assertThat(two.items).isEmpty();
@@ -74,8 +74,8 @@ class DispatchInstanceTest {
 
     @Test
     void a_singleton_is_confirmed_on_its_own_node_until_it_is_withdrawn() {
-        PlayedAgent one = registered("w1");
-        PlayedAgent two = registered("w2");
+        FakeAgent one = registered("w1");
+        FakeAgent two = registered("w2");
         is(State.RUNNING, "w1");
         assertThat(confirmed(one)).containsExactly("db");
         assertThat(confirmed(two)).isEmpty();

@@ -17,7 +17,7 @@ class DispatchScaleTest {
     private static final int USERS = 100_000;
     private static final int NODES = 100;
 
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
     private void seed() {
         bench.seed.route("a").route("b");
@@ -39,23 +39,23 @@ class DispatchScaleTest {
         bench.settle();
         print("load", start);
         start = System.nanoTime();
-        PlayedAgent first = bench.agent("n0").register();
+        FakeAgent first = bench.agent("n0").register();
         bench.settle();
         print("one full set", start);
-        PlayedAgent second = bench.agent("n1").register();
+        FakeAgent second = bench.agent("n1").register();
         bench.settle();
         SetHash even = first.hash;
         SetHash odd = second.hash;
         assertThat(first.items).hasSize(USERS + 1);
 
         start = System.nanoTime();
-        List<PlayedAgent> agents = new ArrayList<>();
+        List<FakeAgent> agents = new ArrayList<>();
         for (int n = 2; n < NODES; n++) {
             SetHash users =
                     n % 2 == 0
                             ? even.xor(bench.hashOf("i0", "n0"))
                             : odd.xor(bench.hashOf("i1", "n1"));
-            PlayedAgent agent = bench.agent("n" + n);
+            FakeAgent agent = bench.agent("n" + n);
             agent.register(users.xor(bench.hashOf("i" + n, "n" + n)).bytes(), 0);
             agents.add(agent);
         }

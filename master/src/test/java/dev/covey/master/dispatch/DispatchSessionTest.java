@@ -19,17 +19,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DispatchSessionTest {
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent registered(String node) {
-        PlayedAgent agent = bench.agent(node).register();
+    private FakeAgent registered(String node) {
+        FakeAgent agent = bench.agent(node).register();
         bench.settle();
         return agent;
     }
 
     @Test
     void an_agent_that_registers_is_welcomed_with_the_epoch_and_the_masters() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
 
         var welcome = agent.told.getFirst().getWelcome();
         assertThat(welcome.getEpoch().getTerm()).isEqualTo(1);
@@ -45,7 +45,7 @@ class DispatchSessionTest {
     void nobody_is_welcomed_while_leadership_cannot_be_confirmed() {
         bench.settle();
         bench.cluster.cut("m1");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         assertThat(agent.told).isEmpty();
 
         bench.cluster.heal("m1");
@@ -56,7 +56,7 @@ class DispatchSessionTest {
 
     @Test
     void a_heartbeat_is_answered_only_after_a_confirmation_begun_after_it() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.cut("m1");
         agent.beat(1);
         bench.pass(Duration.ofSeconds(2));
@@ -67,12 +67,12 @@ class DispatchSessionTest {
         bench.pass(Duration.ofSeconds(1));
 
         assertThat(agent.told.getLast().getHeartbeat().getSeq()).isEqualTo(2);
-        assertThat(bench.dispatch.heartbeats().heard("w1")).isPresent();
+        assertThat(bench.dispatch.heartbeats().lastHeard("w1")).isPresent();
     }
 
     @Test
     void an_idle_cluster_writes_nothing_however_many_heartbeats_come() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         long before = bench.store.view().revision();
         for (int i = 0; i < 100; i++) {
             agent.beat(i);
@@ -85,8 +85,8 @@ class DispatchSessionTest {
 
     @Test
     void a_stranger_is_sent_away_for_ever_and_so_is_one_who_is_removed() {
-        PlayedAgent stranger = registered("nobody");
-        PlayedAgent agent = registered("w1");
+        FakeAgent stranger = registered("nobody");
+        FakeAgent agent = registered("w1");
         bench.seed.delete(Type.NODE, "w1");
         bench.settle();
 
@@ -98,7 +98,7 @@ class DispatchSessionTest {
 
     @Test
     void another_key_than_the_pinned_one_is_refused() {
-        PlayedAgent agent = bench.agent("w1");
+        FakeAgent agent = bench.agent("w1");
         agent.pin = "0".repeat(64);
         agent.register();
         bench.settle();
@@ -108,7 +108,7 @@ class DispatchSessionTest {
 
     @Test
     void an_agent_that_obeyed_a_higher_epoch_is_not_taken() {
-        PlayedAgent agent = bench.agent("w1").register(ByteString.EMPTY, 7);
+        FakeAgent agent = bench.agent("w1").register(ByteString.EMPTY, 7);
         bench.settle();
 
         assertThat(agent.refusals()).containsExactly("epoch_behind");
@@ -116,8 +116,8 @@ class DispatchSessionTest {
 
     @Test
     void the_newest_session_of_a_node_replaces_the_one_before() {
-        PlayedAgent first = registered("w1");
-        PlayedAgent second = registered("w1");
+        FakeAgent first = registered("w1");
+        FakeAgent second = registered("w1");
 
         assertThat(first.refusals()).containsExactly("replaced");
         assertThat(second.count(MessageCase.WELCOME)).isEqualTo(1);
@@ -125,7 +125,7 @@ class DispatchSessionTest {
 
     @Test
     void what_comes_before_registering_ends_the_session() {
-        PlayedAgent agent = bench.agent("w1").beat(1);
+        FakeAgent agent = bench.agent("w1").beat(1);
         bench.settle();
 
         assertThat(agent.refusals()).containsExactly("malformed");
@@ -134,8 +134,8 @@ class DispatchSessionTest {
 
     @Test
     void a_silent_session_and_one_that_never_registers_are_ended() {
-        PlayedAgent silent = registered("w1");
-        PlayedAgent mute = bench.agent("w2");
+        FakeAgent silent = registered("w1");
+        FakeAgent mute = bench.agent("w2");
         bench.pass(Duration.ofSeconds(20));
 
         assertThat(silent.closed).isTrue();
@@ -145,7 +145,7 @@ class DispatchSessionTest {
     @Test
     void reports_become_rows_and_are_acknowledged_once_committed() {
         bench.seed.route("r").inbound("i1", "w1", "r").inbound("i2", "w2", "r");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.hold();
         agent.report(5, "i1", 1, "active").report(6, "i2", 1, "active");
         bench.settle();
@@ -164,7 +164,7 @@ class DispatchSessionTest {
     @Test
     void a_report_whose_commit_is_lost_is_written_again() {
         bench.seed.inbound("i1", "w1", "");
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.hold();
         agent.report(1, "i1", 1, "failed");
         bench.settle();
@@ -189,7 +189,7 @@ class DispatchSessionTest {
 
     @Test
     void a_certificate_is_renewed_for_the_node_of_the_session() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.say(FromAgent.newBuilder().setRenewal(Renewal.getDefaultInstance()));
         bench.settle();
 
@@ -198,7 +198,7 @@ class DispatchSessionTest {
 
     @Test
     void a_new_master_is_told_to_all() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
 
@@ -207,7 +207,7 @@ class DispatchSessionTest {
 
     @Test
     void a_node_hears_what_it_is_to_the_masters_and_that_it_is_in_their_group_no_more() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         assertThat(offices(agent)).containsExactly("");
 
         bench.group.add("w1");
@@ -224,14 +224,14 @@ class DispatchSessionTest {
 
     @Test
     void a_master_that_cannot_confirm_that_it_leads_gives_nobody_an_office() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.cluster.cut("m1");
         bench.pass(Duration.ofSeconds(5));
         assertThat(offices(agent)).containsExactly("");
     }
 
-    private static List<String> offices(PlayedAgent agent) {
+    private static List<String> offices(FakeAgent agent) {
         return agent.told.stream()
                 .filter(FromMaster::hasOffice)
                 .map(FromMaster::getOffice)
@@ -257,7 +257,7 @@ class DispatchSessionTest {
 
     @Test
     void asking_for_everything_again_and_again_ends_the_session() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         FromAgent.Builder ask = FromAgent.newBuilder().setAskFull(AskFull.getDefaultInstance());
         agent.say(ask);
         bench.settle();
@@ -269,10 +269,10 @@ class DispatchSessionTest {
 
     @Test
     void at_the_end_of_the_reign_everybody_is_sent_away_and_newcomers_too() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.dispatch.stop();
         bench.settle();
-        PlayedAgent late = registered("w2");
+        FakeAgent late = registered("w2");
 
         assertThat(agent.refusals()).containsExactly("not_active");
         assertThat(late.refusals()).containsExactly("not_active");

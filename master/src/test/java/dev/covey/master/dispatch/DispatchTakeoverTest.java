@@ -2,7 +2,7 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.rows.Counter;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
@@ -20,9 +20,9 @@ class DispatchTakeoverTest {
     private static final int USERS = 2_500;
     private static final int FEW_STEPS = 6;
 
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent greeted(SetHash has) {
+    private FakeAgent greeted(SetHash has) {
         return bench.agent("w1").register(has.bytes(), 0);
     }
 
@@ -42,7 +42,7 @@ class DispatchTakeoverTest {
     @Test
     void an_agent_is_let_in_and_heard_while_users_are_still_being_read() {
         manyUsers();
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         assertThat(agent.count(MessageCase.WELCOME)).isEqualTo(1);
         agent.beat(1).report(1, "i1", 1, "active");
@@ -60,11 +60,11 @@ class DispatchTakeoverTest {
     @Test
     void an_agent_that_has_everything_is_told_nothing() {
         manyUsers();
-        PlayedAgent before = greeted(SetHash.EMPTY);
+        FakeAgent before = greeted(SetHash.EMPTY);
         bench.settle();
         bench.dispatch = bench.start();
 
-        PlayedAgent agent = greeted(before.hash);
+        FakeAgent agent = greeted(before.hash);
         bench.settle();
 
         assertThat(agent.count(MessageCase.WELCOME)).isEqualTo(1);
@@ -74,7 +74,7 @@ class DispatchTakeoverTest {
     @Test
     void what_changes_meanwhile_is_told_once_all_is_read() {
         manyUsers();
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         bench.seed.delete(Type.USER, "u1").delete(Type.USER, "u" + (USERS - 1));
         bench.activeUser("a-new-one", USERS + 1).activeUser("z-new-one", USERS + 2);
@@ -93,7 +93,7 @@ class DispatchTakeoverTest {
     @Test
     void who_asks_for_everything_meanwhile_gets_all_and_not_the_part_that_is_read() {
         manyUsers();
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         agent.say(FromAgent.newBuilder().setAskFull(AskFull.getDefaultInstance()));
         someSteps();
@@ -108,7 +108,7 @@ class DispatchTakeoverTest {
     @Test
     void traffic_of_users_who_are_not_read_yet_is_counted_and_keeps_no_heartbeat_waiting() {
         manyUsers();
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         for (int seq = 1; seq <= 16; seq++) {
             agent.usage("e1", seq, USERS - seq, 100);
@@ -124,7 +124,7 @@ class DispatchTakeoverTest {
         bench.pass(Duration.ofSeconds(11));
 
         for (int seq = 1; seq <= 16; seq++) {
-            assertThat(Counter.of(bench.store.view(), USERS - seq).weighted()).isEqualTo(100);
+            assertThat(UsageCounter.of(bench.store.view(), USERS - seq).weighted()).isEqualTo(100);
         }
         assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(16);
     }
@@ -132,7 +132,7 @@ class DispatchTakeoverTest {
     @Test
     void more_batches_than_may_wait_are_heard_later_and_all_counted() {
         manyUsers();
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
         int mayHear = agent.mayHear;
         for (int seq = 1; seq <= 20; seq++) {
@@ -144,7 +144,7 @@ class DispatchTakeoverTest {
         bench.settle();
         assertThat(agent.mayHear).isEqualTo(mayHear + 20);
         bench.pass(Duration.ofSeconds(11));
-        assertThat(Counter.of(bench.store.view(), 1).weighted()).isEqualTo(2_000);
+        assertThat(UsageCounter.of(bench.store.view(), 1).weighted()).isEqualTo(2_000);
     }
 
     @Test
@@ -157,16 +157,16 @@ class DispatchTakeoverTest {
                                 List.of(),
                                 List.of(
                                         new RowMutation.Put(
-                                                Counter.row(1), Json.bytes(new Counter(1, 2, 3)))),
+                                                UsageCounter.row(1), Json.bytes(new UsageCounter(1, 2, 3)))),
                                 "test",
                                 "a counter"))
                 .toCompletableFuture()
                 .join();
         bench.unopened.add("broken");
-        PlayedAgent agent = greeted(SetHash.EMPTY);
+        FakeAgent agent = greeted(SetHash.EMPTY);
         bench.pass(Duration.ofSeconds(11));
 
         assertThat(agent.items).containsOnlyKeys("inbound/i1", "user/2");
-        assertThat(Counter.of(bench.store.view(), 1).weighted()).isEqualTo(3);
+        assertThat(UsageCounter.of(bench.store.view(), 1).weighted()).isEqualTo(3);
     }
 }

@@ -30,8 +30,8 @@ final class DispatchTrustTest {
 
     private final SeededIdGenerator ids = new SeededIdGenerator(5);
     private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, ids::secret);
-    private final DispatchBench bench = new DispatchBench();
-    private final PlayedAgent agent = bench.agent("w1").register();
+    private final DispatchFixture bench = new DispatchFixture();
+    private final FakeAgent agent = bench.agent("w1").register();
 
     private List<Trust> told() {
         return agent.told.stream().filter(FromMaster::hasTrust).map(FromMaster::getTrust).toList();
@@ -62,7 +62,7 @@ final class DispatchTrustTest {
     void aNodeIsToldWhomToBelieveOnceThatWasChosen() {
         bench.settle();
         assertThat(told()).isEmpty();
-        var chosen = ClusterTrust.in(Anchor.founding(authority.certificate())).put();
+        var chosen = ClusterTrust.in(Anchor.bootstrap(authority.certificate())).put();
         put(chosen.key(), chosen.value());
         aSecondLater();
         aSecondLater();

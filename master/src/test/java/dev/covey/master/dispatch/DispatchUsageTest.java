@@ -2,7 +2,7 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.rows.Counter;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -23,22 +23,22 @@ import org.junit.jupiter.api.Test;
 class DispatchUsageTest {
     private static final Duration FLUSH = Duration.ofSeconds(11);
 
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent registered(String node) {
-        PlayedAgent agent = bench.agent(node).register();
+    private FakeAgent registered(String node) {
+        FakeAgent agent = bench.agent(node).register();
         bench.settle();
         return agent;
     }
 
     private long counted(long user) {
-        return Counter.of(bench.store.view(), user).weighted();
+        return UsageCounter.of(bench.store.view(), user).weighted();
     }
 
     @Test
     void batches_are_summed_and_committed_together_and_then_acknowledged() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 2, 1, 50);
         bench.settle();
         assertThat(counted(1)).isZero();
@@ -56,7 +56,7 @@ class DispatchUsageTest {
     @Test
     void a_batch_that_is_sent_twice_is_counted_once() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
         agent.usage("e1", 1, 1, 100);
@@ -71,7 +71,7 @@ class DispatchUsageTest {
         bench.activeUser("u", 1);
         registered("w1").usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
-        PlayedAgent again = registered("w1");
+        FakeAgent again = registered("w1");
 
         assertThat(again.told.getFirst().getWelcome().getCommitted(0).getSeq()).isEqualTo(1);
         again.usage("e1", 1, 1, 100).usage("e1", 2, 1, 7);
@@ -87,7 +87,7 @@ class DispatchUsageTest {
         bench.settle();
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
-        PlayedAgent again = registered("w1");
+        FakeAgent again = registered("w1");
         assertThat(again.told.getFirst().getWelcome().getCommittedCount()).isZero();
         again.usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
@@ -98,7 +98,7 @@ class DispatchUsageTest {
     @Test
     void a_commit_of_unknown_outcome_is_counted_once_whether_it_happened_or_not() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.loseAnswers(1);
         agent.usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
@@ -118,7 +118,7 @@ class DispatchUsageTest {
     @Test
     void a_commit_that_comes_late_after_it_was_given_up_is_not_counted_twice() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.hold();
         agent.usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
@@ -134,7 +134,7 @@ class DispatchUsageTest {
     @Test
     void a_write_that_is_lost_is_tried_again_ever_more_rarely() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         bench.cluster.hold();
         agent.usage("e1", 1, 1, 100);
         int attempts = 0;
@@ -152,8 +152,8 @@ class DispatchUsageTest {
     void a_user_who_crosses_a_limit_is_committed_at_once() {
         bench.seed.create("u", ResourceSeeder.userSpec(1, 1000, Optional.empty()));
         bench.status("u", UserStatus.State.ACTIVE);
-        PlayedAgent agent = registered("w1");
-        PlayedAgent other = registered("w2");
+        FakeAgent agent = registered("w1");
+        FakeAgent other = registered("w2");
         agent.usage("e1", 1, 1, 600);
         bench.settle();
         assertThat(counted(1)).isZero();
@@ -183,13 +183,13 @@ class DispatchUsageTest {
         registered("w1").usage("e1", 1, 1, 1001);
         bench.pass(FLUSH);
 
-        assertThat(Counter.of(bench.store.view(), 1)).isEqualTo(new Counter(0, 1001, 1501));
+        assertThat(UsageCounter.of(bench.store.view(), 1)).isEqualTo(new UsageCounter(0, 1001, 1501));
     }
 
     @Test
     void a_gap_is_counted_and_told() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10).usage("e1", 5, 1, 10).usage("e2", 1, 1, 10);
         bench.pass(FLUSH);
 
@@ -200,7 +200,7 @@ class DispatchUsageTest {
     @Test
     void a_core_epoch_that_is_over_is_not_counted_again() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10).usage("e2", 1, 1, 10).usage("e1", 2, 1, 10);
         bench.pass(FLUSH);
 
@@ -232,8 +232,8 @@ class DispatchUsageTest {
         for (int n = 1; n <= 3000; n++) {
             bench.seed.user("u" + n, n);
         }
-        PlayedAgent one = registered("w1");
-        PlayedAgent two = registered("w2");
+        FakeAgent one = registered("w1");
+        FakeAgent two = registered("w2");
         for (int from = 1; from <= 3000; from += 1000) {
             one.say(batch(from / 1000 + 1, from));
             two.say(batch(from / 1000 + 1, from));
@@ -260,7 +260,7 @@ class DispatchUsageTest {
         for (int from = 1; from <= 3000; from += 100) {
             TransactionBuilder builder = new TransactionBuilder(bench.store.view());
             for (int n = from; n < from + 100; n++) {
-                builder.put(Counter.row(n), Json.utf8("{}"));
+                builder.put(UsageCounter.row(n), Json.utf8("{}"));
             }
             bench.seed.commit(builder);
         }
@@ -269,13 +269,13 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
 
         assertThat(counted(3001)).isEqualTo(10);
-        assertThat(bench.store.view().list(Counter.PREFIX)).hasSize(1);
+        assertThat(bench.store.view().list(UsageCounter.PREFIX)).hasSize(1);
     }
 
     @Test
     void the_counter_of_a_deleted_user_goes_too() {
         bench.activeUser("u", 1);
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10);
         bench.pass(FLUSH);
         agent.usage("e1", 2, 1, 10);
@@ -305,8 +305,8 @@ class DispatchUsageTest {
 
     @Test
     void a_batch_without_a_sound_name_of_its_core_is_refused() {
-        PlayedAgent nameless = registered("w1").usage("", 1, 1, 10);
-        PlayedAgent hostile = registered("w2").usage("e".repeat(1 << 20), 1, 1, 10);
+        FakeAgent nameless = registered("w1").usage("", 1, 1, 10);
+        FakeAgent hostile = registered("w2").usage("e".repeat(1 << 20), 1, 1, 10);
         bench.settle();
 
         assertThat(nameless.refusals()).containsExactly("malformed");
@@ -315,7 +315,7 @@ class DispatchUsageTest {
 
     @Test
     void an_overlong_batch_is_refused() {
-        PlayedAgent agent = registered("w1");
+        FakeAgent agent = registered("w1");
         UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(1);
         for (int n = 0; n <= 1_000; n++) {
             batch.addBytes(UserBytes.newBuilder().setNumber(1));

@@ -19,10 +19,10 @@ final class DuplicateDetectorTest {
     private static final String OWN = "w1.example";
     private static final String OTHER = "192.0.2.9";
 
-    private final DispatchBench bench = new DispatchBench();
+    private final DispatchFixture bench = new DispatchFixture();
 
-    private PlayedAgent register(String bootId, String address) {
-        PlayedAgent agent =
+    private FakeAgent register(String bootId, String address) {
+        FakeAgent agent =
                 bench.agent("w1")
                         .say(
                                 FromAgent.newBuilder()
@@ -42,7 +42,7 @@ final class DuplicateDetectorTest {
     @ParameterizedTest
     @ValueSource(strings = {OWN, OTHER})
     void copiesAreRefusedWithOneEventWhileTheOriginalGoesOn(String address) {
-        PlayedAgent original = register("original", OWN);
+        FakeAgent original = register("original", OWN);
         List<String> refusals = new ArrayList<>();
         for (int second = 0; second < 20; second++) {
             original.beat(second);
@@ -56,8 +56,8 @@ final class DuplicateDetectorTest {
 
     @Test
     void theMachineWithTheNodesAddressWinsEvenIfItComesSecondOrPauses() {
-        PlayedAgent copy = register("copy", OTHER);
-        PlayedAgent original = register("original", OWN);
+        FakeAgent copy = register("copy", OTHER);
+        FakeAgent original = register("original", OWN);
         assertThat(copy.refusals()).containsExactly("replaced");
         bench.pass(Duration.ofSeconds(5));
         assertThat(register("copy", OTHER).closed).isTrue();
@@ -66,7 +66,7 @@ final class DuplicateDetectorTest {
 
     @Test
     void aRestartAfterAPowerCutIsNoCopy() {
-        PlayedAgent dead = register("first", OWN);
+        FakeAgent dead = register("first", OWN);
         assertThat(register("second", OWN).refusals()).containsExactly("session_exists");
         dead.beat(1);
         bench.pass(Duration.ofSeconds(4));

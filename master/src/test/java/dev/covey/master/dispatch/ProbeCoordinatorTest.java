@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 /** Rounds of probes over sessions. Worker {@code wN} has the inbound {@code iN}. */
 final class ProbeCoordinatorTest {
 
-    private final DispatchBench bench = new DispatchBench();
-    private final Map<String, PlayedAgent> agents = new TreeMap<>();
+    private final DispatchFixture bench = new DispatchFixture();
+    private final Map<String, FakeAgent> agents = new TreeMap<>();
 
     /** Whether a worker's probe of another worker's inbound fails. */
     private BiPredicate<String, String> blocked = (_, _) -> false;
@@ -188,8 +188,8 @@ final class ProbeCoordinatorTest {
         after(2);
     }
 
-    private PlayedAgent connect(String node, boolean probes) {
-        PlayedAgent agent =
+    private FakeAgent connect(String node, boolean probes) {
+        FakeAgent agent =
                 bench.agent(node)
                         .say(
                                 FromAgent.newBuilder()
@@ -224,7 +224,7 @@ final class ProbeCoordinatorTest {
                 .collect(Collectors.toMap(StoreRow::id, row -> ProbeVerdict.of(view, row.id())));
     }
 
-    private void answer(String node, PlayedAgent agent) {
+    private void answer(String node, FakeAgent agent) {
         for (FromMaster message : agent.told.stream().filter(FromMaster::hasProbes).toList()) {
             ProbeReport.Builder report =
                     ProbeReport.newBuilder().setRound(message.getProbes().getRound());

@@ -91,7 +91,7 @@ class ZoneServerTest {
 
     private void zone(Optional<DnsZone> zone) {
         seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(StableAddress.NONE.withDnsZone(zone)));
-        server.look();
+        server.reconcile();
     }
 
     private Message ask(String name, int type, boolean tcp) throws IOException {
@@ -205,7 +205,7 @@ class ZoneServerTest {
                 bytes += answer.getLength();
             }
         } catch (SocketTimeoutException e) {
-            assertThat(answered).as("in one second").isLessThanOrEqualTo(2 * Restraint.MOST);
+            assertThat(answered).as("in one second").isLessThanOrEqualTo(2 * ResponseRateLimiter.MOST);
             assertThat(bytes).isLessThan(answered * 200 + 1);
         }
         assertThat(ask(ZONE, org.xbill.DNS.Type.A, true).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -23,14 +23,14 @@ final class HostileClusterTest {
             "x".repeat(64 * 1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
     private final Clock clock = Clock.system();
-    private final ServerPapers papers = ServerPapers.make("theirs", clock);
+    private final ServerCertificates papers = ServerCertificates.make("theirs", clock);
     private final RemoteClient client =
             new RemoteClient(clock, Thread::startVirtualThread, Duration.ofSeconds(2));
 
     private Problem refusal(HostileServer server, String digest) {
-        Contact contact = new Contact(List.of(server.address()), digest, TOKEN);
+        RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), digest, TOKEN);
         ProblemException refused =
-                catchThrowableOfType(ProblemException.class, () -> client.look(contact));
+                catchThrowableOfType(ProblemException.class, () -> client.fetchStatus(access));
         assertThat(refused.problem().message()).doesNotContain(TOKEN);
         return refused.problem();
     }
@@ -122,10 +122,10 @@ final class HostileClusterTest {
         try (HostileServer server =
                 new HostileServer(
                         papers, HostileServer.text(nonsense.formatted(body.length(), body)))) {
-            Sight sight =
-                    client.look(new Contact(List.of(server.address()), papers.digest(), TOKEN));
-            assertThat(sight.name()).hasSizeLessThan(400);
-            assertThat(sight.status().why()).isEqualTo("a [2Jb");
+            LinkedClusterSnapshot snapshot =
+                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN));
+            assertThat(snapshot.name()).hasSizeLessThan(400);
+            assertThat(snapshot.status().why()).isEqualTo("a [2Jb");
             assertThat(server.heard).singleElement().asString().contains("Bearer " + TOKEN);
         }
     }
@@ -139,22 +139,22 @@ final class HostileClusterTest {
                         HostileServer.text(
                                 "HTTP/1.1 200 OK\nContent-Length: %d\n\n%s"
                                         .formatted(body.length(), body)))) {
-            Contact contact =
-                    new Contact(
+            RemoteClusterAccess access =
+                    new RemoteClusterAccess(
                             List.of(new HostPort("127.0.0.1", 1), server.address()),
                             papers.digest(),
                             TOKEN);
-            assertThat(client.look(contact).cluster()).isEqualTo("c");
+            assertThat(client.fetchStatus(access).cluster()).isEqualTo("c");
         }
     }
 
     @Test
     void aWriteWhoseAnswerIsLostIsUnknownAndWasSentUnderOneId() {
         try (HostileServer server = new HostileServer(papers, _ -> {})) {
-            Contact contact = new Contact(List.of(server.address()), papers.digest(), TOKEN);
-            Question write = new Question("POST", "/v1/x", Map.of(), new byte[0], "request-7");
+            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
+            RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
             ProblemException refused =
-                    catchThrowableOfType(ProblemException.class, () -> client.ask(contact, write));
+                    catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
             assertThat(refused.problem()).isEqualTo(new Problem.Unknown("request-7"));
             assertThat(server.heard)
                     .isNotEmpty()

@@ -26,7 +26,7 @@ final class HostileServer implements AutoCloseable {
     private final SSLServerSocket door;
     private final Script script;
 
-    HostileServer(ServerPapers papers, Script script) {
+    HostileServer(ServerCertificates papers, Script script) {
         this.script = script;
         try {
             door =

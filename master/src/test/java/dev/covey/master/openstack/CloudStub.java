@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.covey.master.openstack.PlayedCloud.Answer;
+import dev.covey.master.openstack.FakeCloud.Answer;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An OpenStack in memory, as much as {@link Stacks} needs of Keystone, Heat, Octavia, Nova, Glance
+ * An OpenStack in memory, as much as {@link StackReconciler} needs of Keystone, Heat, Octavia, Nova, Glance
  * and Neutron. A stack is busy for two looks after each change. Servers of images named {@code
  * *-bad} fail. Safe for use by many threads.
  */
@@ -30,7 +30,7 @@ public final class CloudStub implements AutoCloseable {
     private final HttpServer server;
     private final String url;
     private final String authorities;
-    private final PlayedCloud cloud;
+    private final FakeCloud cloud;
     private final List<String> requests = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
 
@@ -53,11 +53,11 @@ public final class CloudStub implements AutoCloseable {
     }
 
     /** The same by HTTPS. */
-    CloudStub(OwnAuthority authority) {
+    CloudStub(PrivateCa authority) {
         this(Optional.of(authority));
     }
 
-    private CloudStub(Optional<OwnAuthority> authority) {
+    private CloudStub(Optional<PrivateCa> authority) {
         try {
             InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             server =
@@ -72,20 +72,20 @@ public final class CloudStub implements AutoCloseable {
         }
         String scheme = authority.isPresent() ? "https" : "http";
         url = scheme + "://127.0.0.1:" + server.getAddress().getPort();
-        authorities = authority.map(OwnAuthority::pem).orElse("");
-        cloud = new PlayedCloud(url, PASSWORD);
+        authorities = authority.map(PrivateCa::pem).orElse("");
+        cloud = new FakeCloud(url, PASSWORD);
         server.createContext("/", this::handle);
         server.start();
     }
 
     /** A login that is let in. */
-    public Login login() {
+    public CloudCredentials login() {
         return login(PASSWORD);
     }
 
     /** One with this password. */
-    public Login login(String password) {
-        return new Login(url + "/identity", "", "demo", "Default", "demo", password, authorities);
+    public CloudCredentials login(String password) {
+        return new CloudCredentials(url + "/identity", "", "demo", "Default", "demo", password, authorities);
     }
 
     /** What was asked so far, such as {@code POST /heat/stacks}. */

@@ -1,7 +1,7 @@
 package dev.covey.master.openstack;
 
-import static dev.covey.master.openstack.Orders.order;
-import static dev.covey.master.openstack.Orders.server;
+import static dev.covey.master.openstack.TestStacks.order;
+import static dev.covey.master.openstack.TestStacks.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,24 +18,24 @@ import org.junit.jupiter.api.Test;
 /** Clouds that do not do as OpenStack says, by mistake or on purpose. */
 class HostileCloudTest {
 
-    private static final StackOrder ORDER = order("web", server("a-1", "app-v1"));
+    private static final DesiredStack ORDER = order("web", server("a-1", "app-v1"));
 
     private final CloudStub cloud = new CloudStub();
     private final FakeClock clock = new FakeClock();
-    private final Stacks stacks = new Stacks(clock, Duration.ofSeconds(5));
+    private final StackReconciler stacks = new StackReconciler(clock, Duration.ofSeconds(5));
 
     @AfterEach
     void close() {
         cloud.close();
     }
 
-    private void settle(Login login) {
-        stacks.settle(login, ORDER, () -> {});
+    private void settle(CloudCredentials credentials) {
+        stacks.reconcile(credentials, ORDER, () -> {});
     }
 
     @Test
     void aWrongPasswordIsToldWithoutIt() {
-        Login wrong = cloud.login("a wrong secret");
+        CloudCredentials wrong = cloud.login("a wrong secret");
         assertThat(wrong.toString()).doesNotContain("a wrong secret");
         assertThatThrownBy(() -> settle(wrong))
                 .isInstanceOf(ProblemException.class)
@@ -115,9 +115,9 @@ class HostileCloudTest {
 
     @Test
     void aCloudWithAnAuthorityOfItsOwnIsBelievedByItAlone() {
-        try (CloudStub own = new CloudStub(OwnAuthority.make())) {
-            Login known = own.login();
-            Login unknown = new Login(known.authUrl(), "", "demo", "Default", "demo", "right", "");
+        try (CloudStub own = new CloudStub(PrivateCa.make())) {
+            CloudCredentials known = own.login();
+            CloudCredentials unknown = new CloudCredentials(known.authUrl(), "", "demo", "Default", "demo", "right", "");
             assertThatThrownBy(() -> settle(unknown)).hasMessageContaining("certificat");
             settle(known);
             assertThat(own.stacks()).containsExactly("web");
@@ -129,7 +129,7 @@ class HostileCloudTest {
         cloud.close();
         assertThatThrownBy(() -> settle(cloud.login()))
                 .hasMessageContaining("the connection failed");
-        Login noUrl = new Login("the cloud", "", "demo", "Default", "demo", "secret", "");
+        CloudCredentials noUrl = new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");
         assertThatThrownBy(() -> settle(noUrl)).hasMessageContaining("not an HTTP URL");
     }
 }

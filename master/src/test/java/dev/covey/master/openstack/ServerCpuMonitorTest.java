@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 final class ServerCpuMonitorTest {
-    private static final StackOrder ORDER = Orders.order("web", Orders.server("a", "app-v1"));
+    private static final DesiredStack ORDER = TestStacks.order("web", TestStacks.server("a", "app-v1"));
     private static final String MEASURES =
             "GET /gnocchi/v1/resource/generic/stack-.-s_a/metric/cpu/measures";
 
     private final CloudStub cloud = new CloudStub();
     private final FakeClock clock = new FakeClock();
-    private final Stacks stacks = new Stacks(clock);
+    private final StackReconciler stacks = new StackReconciler(clock);
     private final ServerCpuMonitor monitor = new ServerCpuMonitor(clock, clock);
 
     @AfterEach
@@ -34,14 +34,14 @@ final class ServerCpuMonitorTest {
     }
 
     private void createStack() {
-        IntStream.range(0, 5).forEach(_ -> stacks.settle(cloud.login(), ORDER, () -> {}));
+        IntStream.range(0, 5).forEach(_ -> stacks.reconcile(cloud.login(), ORDER, () -> {}));
     }
 
     /** Polls, and returns the usage of server "a" half a minute later. */
     private Optional<Double> poll(String... serving) {
         monitor.poll(stacks.cloud(cloud.login()), ORDER, Set.of(serving));
         clock.advance(Duration.ofSeconds(30));
-        return monitor.history(Orders.OWNER, "a").stream()
+        return monitor.history(TestStacks.OWNER, "a").stream()
                 .filter(sample -> sample.at().isAfter(clock.instant().minusSeconds(10)))
                 .map(ServerCpuMonitor.CpuSample::usage)
                 .findFirst();

@@ -3,8 +3,8 @@ package dev.covey.master.reign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.master.control.operations.Jobs;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.control.operations.JobRegistry;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
@@ -40,28 +40,28 @@ import org.junit.jupiter.api.Test;
 class ControlPlaneTest {
     private final MemoryCluster cluster = MemoryCluster.of("m1", "m2", "m3");
     private final FakeClock clock = new FakeClock();
-    private final HandDrive drive1 = new HandDrive();
-    private final HandDrive drive2 = new HandDrive();
+    private final ManualStepScheduler drive1 = new ManualStepScheduler();
+    private final ManualStepScheduler drive2 = new ManualStepScheduler();
     private final ControlPlane plane1 = plane("m1", clock, drive1);
     private final ControlPlane plane2 = plane("m2", clock, drive2);
 
-    private ControlPlane plane(String self, Clock clocks, Drive drive) {
+    private ControlPlane plane(String self, Clock clocks, StepScheduler scheduler) {
         MemoryStore store = cluster.store(self);
         return new ControlPlane(
-                new Seat(
+                new MasterContext(
                         self,
-                        new Seat.Storage(store, new ResourceCache(), new NoGroup(self)),
-                        new Seat.Timing(clocks, new ClusterTime(clocks)),
+                        new MasterContext.Storage(store, new ResourceCache(), new NoGroup(self)),
+                        new MasterContext.Timing(clocks, new ClusterTime(clocks)),
                         new SeededIdGenerator(1),
-                        new Seat.Secrets(
+                        new MasterContext.Secrets(
                                 (row, secret) -> ResourceSeeder.open(secret),
                                 (node, request, keys) ->
                                         CompletableFuture.failedStage(new AssertionError()),
                                 content -> new byte[] {1}),
-                        new Telemetry(),
-                        new Jobs(List.of()),
+                        new ClusterMetrics(),
+                        new JobRegistry(List.of()),
                         Runnable::run),
-                drive);
+                scheduler);
     }
 
     /** A group that nobody was let into: the quorum's policy leaves it alone. */
@@ -248,7 +248,7 @@ class ControlPlaneTest {
     void it_runs_on_real_threads_too() {
         Clock real = Clock.system();
         plane1.close();
-        try (ControlPlane plane = plane("m1", real, Drive.threads(real)).start()) {
+        try (ControlPlane plane = plane("m1", real, StepScheduler.threads(real)).start()) {
             Agent agent = Agent.of(plane);
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> agent.kinds().contains(FromMaster.MessageCase.WELCOME));

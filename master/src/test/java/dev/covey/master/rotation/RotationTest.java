@@ -3,15 +3,15 @@ package dev.covey.master.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.api.LoneQuorum;
-import dev.covey.master.command.Seals;
+import dev.covey.master.api.StubQuorum;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.trust.StartRotation;
-import dev.covey.master.control.operations.Job;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.control.operations.OperationJob;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.master.control.operations.OperationsController;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.master.rows.KeyChange;
-import dev.covey.master.swap.Described;
+import dev.covey.master.swap.JobDescriptor;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.SealedSecret;
@@ -29,24 +29,24 @@ import org.junit.jupiter.api.Test;
 /** Nodes get new keys, and the cluster a new authority, whatever happens on the way. */
 final class RotationTest {
 
-    private final Job[] jobs = new Job[2];
+    private final OperationJob[] jobs = new OperationJob[2];
     private final EngineFixture bench =
             new EngineFixture(
                     new OperationsController(
-                            new Jobs(
+                            new JobRegistry(
                                     List.of(
-                                            new Described(StartRotation.KEYS),
-                                            new Described(StartRotation.AUTHORITY)))));
-    private final PlayedNodes nodes = new PlayedNodes(bench, "w1", "w2", "w3");
+                                            new JobDescriptor(StartRotation.KEYS),
+                                            new JobDescriptor(StartRotation.AUTHORITY)))));
+    private final FakeNodes nodes = new FakeNodes(bench, "w1", "w2", "w3");
     private Consumer<Integer> meanwhile = _ -> nodes.act();
     private int pauses;
 
     private void begin(String type, Map<String, String> more) {
-        Ports ports = new Ports(nodes.commands(), new LoneQuorum("m1"), bench.clock, this::pause);
-        jobs[0] = new KeyRotation(ports);
+        RotationDependencies dependencies = new RotationDependencies(nodes.commands(), new StubQuorum("m1"), bench.clock, this::pause);
+        jobs[0] = new KeyRotation(dependencies);
         jobs[1] =
                 new AuthorityRotation(
-                        ports, new Heirs(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
+                        dependencies, new SuccessorCaFactory(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
         Map<String, String> parameters = new TreeMap<>(more);
         parameters.put(StartRotation.FROM, X509Fingerprint.of(nodes.issuing().certificate()));
         bench.seed.create("o", OperationSpec.of(type, "all", "admin:anna", parameters));
@@ -58,8 +58,8 @@ final class RotationTest {
         meanwhile.accept(pauses++);
     }
 
-    private static Seals seals() {
-        return new Seals() {
+    private static StoreSealer seals() {
+        return new StoreSealer() {
             @Override
             public SealedSecret seal(String row, String secret) {
                 return ResourceSeeder.sealed(secret);
@@ -74,7 +74,7 @@ final class RotationTest {
 
     private String run() {
         EngineFixture.Started started = bench.started.getLast();
-        return new Jobs(List.of(jobs))
+        return new JobRegistry(List.of(jobs))
                 .effector(Runnable::run, bench.store)
                 .start(started.effect(), started.scope())
                 .toCompletableFuture()
@@ -117,7 +117,7 @@ final class RotationTest {
         assertThat(now).isNotEqualTo(old);
         assertThat(nodes.history).containsExactly("1 " + old, "2 " + old, "2 " + now, "1 " + now);
         assertThat(trust().isSettled()).isTrue();
-        assertThat(trust().formerly()).containsExactly(nodes.founding.certificate());
+        assertThat(trust().retired()).containsExactly(nodes.founding.certificate());
     }
 
     @Test

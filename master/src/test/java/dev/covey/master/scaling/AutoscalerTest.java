@@ -19,15 +19,15 @@ final class AutoscalerTest {
     private static final ScalingPolicy USUAL = new ScalingPolicy(1, 10, 0.7, 0.2);
 
     /** What instances do if there is so much work; none can do more than all of its own. */
-    private static List<Load> steady(double work, int size) {
-        List<Load> history = new ArrayList<>();
+    private static List<LoadSample> steady(double work, int size) {
+        List<LoadSample> history = new ArrayList<>();
         for (Duration ago = Autoscaler.WINDOW; !ago.isNegative(); ago = ago.minus(STEP)) {
-            history.add(new Load(ago, Math.min(work, size), size, 0));
+            history.add(new LoadSample(ago, Math.min(work, size), size, 0));
         }
         return history;
     }
 
-    private static int decide(ScalingPolicy policy, int size, List<Load> history) {
+    private static int decide(ScalingPolicy policy, int size, List<LoadSample> history) {
         return new Autoscaler(policy).decide(size, history, LONG_AGO).size();
     }
 
@@ -71,33 +71,33 @@ final class AutoscalerTest {
 
     @Test
     void halfAMinuteOfWorkIsEnoughToGrow() {
-        List<Load> rising = steady(0.2, 2).subList(0, 28);
-        rising.add(new Load(Duration.ofSeconds(20), 1.9, 2, 0));
-        rising.add(new Load(Duration.ofSeconds(10), 1.9, 2, 0));
-        rising.add(new Load(Duration.ZERO, 1.9, 2, 0));
+        List<LoadSample> rising = steady(0.2, 2).subList(0, 28);
+        rising.add(new LoadSample(Duration.ofSeconds(20), 1.9, 2, 0));
+        rising.add(new LoadSample(Duration.ofSeconds(10), 1.9, 2, 0));
+        rising.add(new LoadSample(Duration.ZERO, 1.9, 2, 0));
         assertThat(decide(USUAL, 2, rising)).isGreaterThan(2);
     }
 
     @Test
     void nobodyWaitsForAMeanInARush() {
-        List<Load> rush = steady(0.2, 2).subList(0, 30);
-        rush.add(new Load(Duration.ZERO, 2, 2, 0));
+        List<LoadSample> rush = steady(0.2, 2).subList(0, 30);
+        rush.add(new LoadSample(Duration.ZERO, 2, 2, 0));
         assertThat(decide(USUAL, 2, rush)).isEqualTo(4);
-        rush.set(30, new Load(Duration.ZERO, 1.6, 2, 0));
+        rush.set(30, new LoadSample(Duration.ZERO, 1.6, 2, 0));
         assertThat(decide(USUAL, 2, rush)).isEqualTo(2);
     }
 
     @Test
     void aPeakWithinFiveMinutesKeepsInstances() {
-        List<Load> history = new ArrayList<>(steady(0.3, 6));
-        history.set(10, new Load(history.get(10).ago(), 3, 6, 0));
+        List<LoadSample> history = new ArrayList<>(steady(0.3, 6));
+        history.set(10, new LoadSample(history.get(10).ago(), 3, 6, 0));
         assertThat(decide(USUAL, 6, history)).isEqualTo(6);
     }
 
     @Test
     void whoIsSilentMakesNothingSmaller() {
-        List<Load> history =
-                steady(0.1, 4).stream().map(l -> new Load(l.ago(), l.work(), 2, 2)).toList();
+        List<LoadSample> history =
+                steady(0.1, 4).stream().map(l -> new LoadSample(l.ago(), l.work(), 2, 2)).toList();
         assertThat(decide(new ScalingPolicy(2, 10, 0.7, 0.2), 3, history)).isEqualTo(3);
         assertThat(decide(USUAL, 4, List.of())).isEqualTo(4);
     }

@@ -14,32 +14,32 @@ import org.junit.jupiter.api.Test;
 final class SchedulerTest {
 
     private static final long GIBIBYTE = 1L << 30;
-    private static final Host.Room ROOM =
-            new Host.Room(4000, 8 * GIBIBYTE, 100 * GIBIBYTE, false, true);
+    private static final CandidateNode.NodeCapacity ROOM =
+            new CandidateNode.NodeCapacity(4000, 8 * GIBIBYTE, 100 * GIBIBYTE, false, true);
 
-    private static Host host(String id, String zone) {
-        return new Host(id, zone, Optional.empty(), ROOM);
+    private static CandidateNode host(String id, String zone) {
+        return new CandidateNode(id, zone, Optional.empty(), ROOM);
     }
 
-    private static Need need(long gibibytes, Placement placement, Integer... ports) {
-        return new Need(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
+    private static ResourceRequirements need(long gibibytes, Placement placement, Integer... ports) {
+        return new ResourceRequirements(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
     }
 
-    private static Optional<String> placed(Scheduler scheduler, Need need) {
-        return scheduler.place(need).map(Host::id);
+    private static Optional<String> placed(Scheduler scheduler, ResourceRequirements requirements) {
+        return scheduler.place(requirements).map(CandidateNode::id);
     }
 
     @Test
     void theyAreSpreadAndNoMemoryIsPromisedTwice() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", ""), host("c", "")));
-        Need need = need(1, Placement.NONE);
+        ResourceRequirements requirements = need(1, Placement.NONE);
         Map<String, Integer> count = new TreeMap<>();
-        for (Optional<String> at = placed(scheduler, need); at.isPresent(); ) {
+        for (Optional<String> at = placed(scheduler, requirements); at.isPresent(); ) {
             count.merge(at.get(), 1, Integer::sum);
-            at = placed(scheduler, need);
+            at = placed(scheduler, requirements);
         }
         assertThat(count).isEqualTo(Map.of("a", 7, "b", 7, "c", 7));
-        assertThat(scheduler.why(need))
+        assertThat(scheduler.why(requirements))
                 .isEqualTo(
                         "No worker can take it: 3 without 1024 MiB of free memory (the most is"
                                 + " 768).");
@@ -48,9 +48,9 @@ final class SchedulerTest {
     @Test
     void roomIsWhatCanBePlaced() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", "")));
-        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isEqualTo(3);
-        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isEqualTo(1);
-        assertThat(scheduler.room(need(3, Placement.NONE), 3)).isZero();
+        assertThat(scheduler.countFitting(need(3, Placement.NONE), 3)).isEqualTo(3);
+        assertThat(scheduler.countFitting(need(3, Placement.NONE), 3)).isEqualTo(1);
+        assertThat(scheduler.countFitting(need(3, Placement.NONE), 3)).isZero();
     }
 
     @Test
@@ -58,7 +58,7 @@ final class SchedulerTest {
         Scheduler scheduler = new Scheduler(List.of(host("a", "x"), host("b", "y")));
         assertThat(placed(scheduler, need(1, new Placement("", "y", "", "")))).contains("b");
         assertThat(placed(scheduler, need(1, new Placement("b", "", "", "")))).contains("b");
-        Need apart = need(1, new Placement("", "", "web", ""));
+        ResourceRequirements apart = need(1, new Placement("", "", "web", ""));
         assertThat(placed(scheduler, apart)).contains("a");
         assertThat(placed(scheduler, apart)).contains("b");
         assertThat(placed(scheduler, apart)).isEmpty();
@@ -69,16 +69,16 @@ final class SchedulerTest {
 
     @Test
     void whoBelongTogetherShareAWorkerAndMoveTogether() {
-        Need together = need(3, new Placement("", "", "", "shop"));
+        ResourceRequirements together = need(3, new Placement("", "", "", "shop"));
         Scheduler scheduler = new Scheduler(List.of(host("a", ""), host("b", "")));
         assertThat(placed(scheduler, together)).contains("a");
         assertThat(placed(scheduler, together)).contains("a");
         assertThat(placed(scheduler, together)).isEmpty();
         assertThat(scheduler.why(together))
                 .contains("1 without the others of 'shop'", "1 without 3072 MiB of free memory");
-        Host lost = new Host("a", "", Optional.of("not ready"), ROOM);
-        lost.take(together);
-        lost.take(together);
+        CandidateNode lost = new CandidateNode("a", "", Optional.of("not ready"), ROOM);
+        lost.allocate(together);
+        lost.allocate(together);
         Scheduler after = new Scheduler(List.of(lost, host("b", ""), host("c", "")));
         assertThat(placed(after, together)).contains("b");
         assertThat(placed(after, together)).as("follows").contains("b");
@@ -94,7 +94,7 @@ final class SchedulerTest {
 
     @Test
     void whoTakesNoneSaysWhy() {
-        Host drained = new Host("a", "", Optional.of("drained"), ROOM);
+        CandidateNode drained = new CandidateNode("a", "", Optional.of("drained"), ROOM);
         Scheduler scheduler = new Scheduler(List.of(drained));
         assertThat(scheduler.place(need(1, Placement.NONE))).isEmpty();
         assertThat(scheduler.why(need(1, Placement.NONE))).contains("1 drained");
@@ -103,13 +103,13 @@ final class SchedulerTest {
 
     @Test
     void theSameSituationGivesTheSameChoice() {
-        List<Host> hosts = IntStream.range(0, 20).mapToObj(i -> host("n" + i, "")).toList();
-        List<Host> others = IntStream.range(0, 20).mapToObj(i -> host("n" + (19 - i), "")).toList();
+        List<CandidateNode> hosts = IntStream.range(0, 20).mapToObj(i -> host("n" + i, "")).toList();
+        List<CandidateNode> others = IntStream.range(0, 20).mapToObj(i -> host("n" + (19 - i), "")).toList();
         Scheduler one = new Scheduler(hosts);
         Scheduler two = new Scheduler(others);
         for (int i = 0; i < 60; i++) {
-            Need need = need(1 + i % 3, Placement.NONE);
-            assertThat(placed(one, need)).isEqualTo(placed(two, need));
+            ResourceRequirements requirements = need(1 + i % 3, Placement.NONE);
+            assertThat(placed(one, requirements)).isEqualTo(placed(two, requirements));
         }
     }
 }

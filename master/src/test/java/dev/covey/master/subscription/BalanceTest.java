@@ -18,28 +18,28 @@ class BalanceTest {
     private static final int USERS = 60;
     private static final int MEGABYTE = 1_000_000;
 
-    private final Village village = new Village();
+    private final SubscriptionFixture fixture = new SubscriptionFixture();
 
     @BeforeEach
     void threeWorkers() {
-        village.seed.route("r");
+        fixture.seed.route("r");
         for (int i = 1; i <= 3; i++) {
-            village.worker("w" + i).inbound("i" + i, "server " + i, "w" + i, "r");
+            fixture.worker("w" + i).inbound("i" + i, "server " + i, "w" + i, "r");
         }
-        LongStream.rangeClosed(1, USERS).forEach(number -> village.user(number));
+        LongStream.rangeClosed(1, USERS).forEach(number -> fixture.user(number));
     }
 
     private void carry(int one, int two, int three) {
         for (int i = 0; i < 30; i++) {
-            village.clock.advance(Duration.ofSeconds(5));
-            village.carries("w1", (long) one * MEGABYTE)
+            fixture.clock.advance(Duration.ofSeconds(5));
+            fixture.carries("w1", (long) one * MEGABYTE)
                     .carries("w2", (long) two * MEGABYTE)
                     .carries("w3", (long) three * MEGABYTE);
         }
     }
 
     private String server(long user) {
-        List<String> links = village.links(user);
+        List<String> links = fixture.links(user);
         assertThat(links).hasSize(1);
         return links.getFirst().replaceAll(".*#server%20", "");
     }
@@ -85,15 +85,15 @@ class BalanceTest {
     void aShortBurstMovesNobody() {
         carry(10, 10, 10);
         Map<Long, String> before = servers();
-        village.clock.advance(Duration.ofSeconds(5));
-        village.carries("w1", 60 * MEGABYTE);
+        fixture.clock.advance(Duration.ofSeconds(5));
+        fixture.carries("w1", 60 * MEGABYTE);
 
         assertThat(servers()).isEqualTo(before);
     }
 
     @Test
     void aHeavyNodeCountsMore() {
-        village.seed.change(Type.NODE, "w2", BalanceTest::thrice);
+        fixture.seed.change(Type.NODE, "w2", BalanceTest::thrice);
         carry(10, 10, 10);
 
         assertThat(servers().values()).doesNotContain("2");
@@ -114,7 +114,7 @@ class BalanceTest {
     @Test
     void aBusyServerIsBetterThanNone() {
         carry(50, 1, 1);
-        village.inbound("i2", InboundStatus.State.FAILED).inbound("i3", InboundStatus.State.FAILED);
+        fixture.inbound("i2", InboundStatus.State.FAILED).inbound("i3", InboundStatus.State.FAILED);
 
         assertThat(servers().values()).containsOnly("1");
     }
@@ -123,8 +123,8 @@ class BalanceTest {
     void withoutFiguresUsersHaveTheServerThatIsTheirs() {
         carry(10, 10, 10);
         Map<Long, String> before = servers();
-        village.telemetry.clear();
-        village.clock.advance(Duration.ofSeconds(2));
+        fixture.telemetry.clear();
+        fixture.clock.advance(Duration.ofSeconds(2));
 
         assertThat(servers()).isEqualTo(before);
     }

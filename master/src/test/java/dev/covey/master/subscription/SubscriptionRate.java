@@ -1,7 +1,7 @@
 package dev.covey.master.subscription;
 
-import dev.covey.master.subscription.choice.Boards;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.subscription.choice.RoutingSnapshotCache;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
@@ -31,21 +31,21 @@ public final class SubscriptionRate {
     private static final int BATCH = 30;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private final Village village = new Village();
+    private final SubscriptionFixture fixture = new SubscriptionFixture();
     private final int users;
     private final SecretSealer sealer;
-    private final Subscriptions subscriptions;
+    private final SubscriptionService subscriptions;
 
     private SubscriptionRate(int users) {
         this.users = users;
         RandomSource random = RandomSource.of(new SecureRandom());
         this.sealer = new SecretSealer(SealKeys.generate(random), random);
         this.subscriptions =
-                new Subscriptions(
-                        village.store::view,
+                new SubscriptionService(
+                        fixture.store::view,
                         sealer::openText,
                         Instant::now,
-                        new Boards(new Telemetry(), Clock.system(), "m1"));
+                        new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"));
     }
 
     /** Runs. */
@@ -63,27 +63,27 @@ public final class SubscriptionRate {
 
     private void fill() {
         for (int i = 0; i < 100; i++) {
-            village.worker("w" + i);
+            fixture.worker("w" + i);
         }
         for (int i = 0; i < 5; i++) {
-            village.seed.route("r" + i);
+            fixture.seed.route("r" + i);
         }
         for (int i = 0; i < 200; i++) {
-            village.inbound("i" + i, "server " + i, "w" + i % 100, "r" + i % 5);
+            fixture.inbound("i" + i, "server " + i, "w" + i % 100, "r" + i % 5);
         }
         for (long first = 1; first <= users; first += BATCH) {
-            TransactionBuilder builder = new TransactionBuilder(village.store.view());
+            TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
             for (long number = first; number < Math.min(first + BATCH, users + 1L); number++) {
                 user(builder, number);
             }
-            village.seed.commit(builder);
+            fixture.seed.commit(builder);
         }
     }
 
     private void user(TransactionBuilder builder, long number) {
         String id = "user-" + number;
         String row = "r/user/" + id;
-        String hash = BearerTokens.hash(Village.token(number));
+        String hash = BearerTokens.hash(SubscriptionFixture.token(number));
         UserSpec spec =
                 new UserSpec(
                         number,
@@ -93,8 +93,8 @@ public final class SubscriptionRate {
                         Optional.of(Instant.parse("2100-01-01T00:00:00Z")),
                         List.of(),
                         "",
-                        sealer.seal(row, Village.credential(number)),
-                        sealer.seal(row, Village.token(number)),
+                        sealer.seal(row, SubscriptionFixture.credential(number)),
+                        sealer.seal(row, SubscriptionFixture.token(number)),
                         hash);
         builder.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
         builder.put("x/sub/" + hash, Json.utf8(id));
@@ -147,19 +147,19 @@ public final class SubscriptionRate {
     }
 
     private void ask(String format, long number) {
-        Answer answer =
+        SubscriptionResponse response =
                 subscriptions.answer(
                         new SubscriptionRequest(
-                                Village.token(number),
+                                SubscriptionFixture.token(number),
                                 Optional.of(format),
                                 Optional.empty(),
                                 Optional.empty()));
-        if (answer.status() != 200) {
-            throw new IllegalStateException("status " + answer.status());
+        if (response.status() != 200) {
+            throw new IllegalStateException("status " + response.status());
         }
     }
 
     private void commit() {
-        village.seed.commit(new TransactionBuilder(village.store.view()).put("c/0", Json.utf8("{}")));
+        fixture.seed.commit(new TransactionBuilder(fixture.store.view()).put("c/0", Json.utf8("{}")));
     }
 }

@@ -2,10 +2,10 @@ package dev.covey.master.swap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.command.Commands;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.master.control.operations.OperationsController;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 /** The second of two masters is lost; a worker is to take its place. */
 final class StandInJobTest {
 
-    private final PlayedGroup group = new PlayedGroup("m1");
+    private final FakeQuorum group = new FakeQuorum("m1");
     private final EngineFixture bench =
             new EngineFixture(
                     new OperationsController(
-                            new Jobs(List.of(new Described(OperationSpec.MASTER_STAND_IN)))));
+                            new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_STAND_IN)))));
     private State lost = State.LOST;
 
     @BeforeEach
@@ -74,15 +74,15 @@ final class StandInJobTest {
     private String run() {
         SwapJob job =
                 SwapJob.standIn(
-                        new SwapJob.Ports(
-                                new Commands(
+                        new SwapJob.Dependencies(
+                                new CommandRunner(
                                         bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache()),
                                 group,
-                                new Telemetry(),
+                                new ClusterMetrics(),
                                 bench.clock,
                                 this::pause));
         EngineFixture.Started started = bench.started.getLast();
-        return new Jobs(List.of(job))
+        return new JobRegistry(List.of(job))
                 .effector(Runnable::run, bench.store)
                 .start(started.effect(), started.scope())
                 .toCompletableFuture()

@@ -3,10 +3,10 @@ package dev.covey.master.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.command.Commands;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.master.control.operations.OperationsController;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
@@ -29,28 +29,28 @@ import org.junit.jupiter.api.Test;
 /** The group follows the roles as its controller has it do, while the job waits. */
 final class SwapJobTest {
 
-    private final PlayedGroup group = new PlayedGroup("m1");
-    private final Jobs[] jobs = new Jobs[1];
+    private final FakeQuorum group = new FakeQuorum("m1");
+    private final JobRegistry[] jobs = new JobRegistry[1];
     private final EngineFixture bench = bench();
     private boolean follows = true;
 
     private EngineFixture bench() {
         return new EngineFixture(
                 new OperationsController(
-                        new Jobs(List.of(new Described(OperationSpec.MASTER_SWAP)))));
+                        new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_SWAP)))));
     }
 
     @BeforeEach
     void begin() {
-        Commands commands = new Commands(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
+        CommandRunner commands = new CommandRunner(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
         jobs[0] =
-                new Jobs(
+                new JobRegistry(
                         List.of(
                                 SwapJob.swap(
-                                        new SwapJob.Ports(
+                                        new SwapJob.Dependencies(
                                                 commands,
                                                 group,
-                                                new Telemetry(),
+                                                new ClusterMetrics(),
                                                 bench.clock,
                                                 this::pause))));
         for (String node : List.of("m1", "w1")) {

@@ -1,6 +1,6 @@
 package dev.covey.simulation.chance;
 
-import dev.covey.master.rows.Counter;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceStatus;
@@ -112,7 +112,7 @@ final class Calm {
 
     private boolean may(Resource<UserSpec, UserStatus> user, String route) {
         UserSpec spec = user.spec();
-        long used = Counter.of(store.view(), spec.number()).used(spec.usedOffsetBytes());
+        long used = UsageCounter.of(store.view(), spec.number()).used(spec.usedOffsetBytes());
         boolean below = spec.dataLimitBytes() == 0 || used < spec.dataLimitBytes();
         boolean allowed = spec.routes().isEmpty() || spec.routes().contains(route);
         return spec.enabled() && below && allowed;
@@ -131,7 +131,7 @@ final class Calm {
     }
 
     static long counted(Resources store, long number) {
-        Counter counter = Counter.of(store.view(), number);
+        UsageCounter counter = UsageCounter.of(store.view(), number);
         return counter.up() + counter.down();
     }
 

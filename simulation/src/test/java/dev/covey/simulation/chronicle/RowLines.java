@@ -1,6 +1,6 @@
 package dev.covey.simulation.chronicle;
 
-import dev.covey.master.rows.Counter;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.master.rows.UsageMark;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.ClusterSpec;
@@ -56,7 +56,7 @@ public final class RowLines {
     public void changed(RowChange change) {
         key(change.key(), "r/").ifPresent(key -> specChanged(key, change));
         key(change.key(), "s/").ifPresent(key -> statusChanged(key, change));
-        if (change.key().startsWith(Counter.PREFIX)) {
+        if (change.key().startsWith(UsageCounter.PREFIX)) {
             counted(change);
         } else if (change.key().startsWith(UsageMark.PREFIX)) {
             marked(change);
@@ -225,14 +225,14 @@ public final class RowLines {
     }
 
     private void counted(RowChange change) {
-        long number = Counter.number(change.key()).orElseThrow();
+        long number = UsageCounter.number(change.key()).orElseThrow();
         String who = "user " + names.user(number);
         if (change.row().isEmpty()) {
             chronicle.say(who, "counter deleted");
             return;
         }
-        long now = Counter.read(change.row().get()).weighted();
-        long before = change.previous().map(Counter::read).map(Counter::weighted).orElse(0L);
+        long now = UsageCounter.read(change.row().get()).weighted();
+        long before = change.previous().map(UsageCounter::read).map(UsageCounter::weighted).orElse(0L);
         chronicle.say(who, "counted %d bytes more, %d in all".formatted(now - before, now));
     }
 

@@ -1,9 +1,9 @@
 package dev.covey.simulation.client;
 
-import dev.covey.master.command.Actor;
-import dev.covey.master.command.Asked;
+import dev.covey.master.command.CommandActor;
+import dev.covey.master.command.IdempotencyKey;
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Done;
+import dev.covey.master.command.CommandResult;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -29,7 +29,7 @@ public final class Client {
 
     private static final Duration HOP = Duration.ofMillis(1);
     private static final Duration LONGEST = Duration.ofSeconds(10);
-    private static final Actor ACTOR = new Actor("admin:ada", AccessRole.ADMIN);
+    private static final CommandActor ACTOR = new CommandActor("admin:ada", AccessRole.ADMIN);
 
     /** A master at work. */
     public record Office(NodeProcess process, Master master) {}
@@ -61,7 +61,7 @@ public final class Client {
     /** What became of a request, as far as its sender knows. */
     public sealed interface Result {
         /** It was done. */
-        record Made(Done done) implements Result {}
+        record Made(CommandResult done) implements Result {}
 
         /** It was refused, and nothing was done. */
         record Refused(Problem problem) implements Result {}
@@ -129,17 +129,17 @@ public final class Client {
         }
 
         private void run(Office office, String at, String from) {
-            Asked asked = new Asked(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
+            IdempotencyKey key = new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
             office.master()
                     .commands()
-                    .run(ACTOR, asked, request.command())
-                    .whenComplete((done, failure) -> ended(at, from, done, failure));
+                    .run(ACTOR, key, request.command())
+                    .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));
         }
 
         private void ended(
-                String at, String from, @Nullable Done done, @Nullable Throwable failure) {
+                String at, String from, @Nullable CommandResult commandResult, @Nullable Throwable failure) {
             try {
-                answer(at, from, result(done, failure));
+                answer(at, from, result(commandResult, failure));
             } catch (RuntimeException e) {
                 in.faults().accept(e);
             }
@@ -165,9 +165,9 @@ public final class Client {
                 "Expected an active master, but " + why + ".", Duration.ofSeconds(1));
     }
 
-    private static Result result(@Nullable Done done, @Nullable Throwable failure) {
-        if (done != null) {
-            return new Result.Made(done);
+    private static Result result(@Nullable CommandResult commandResult, @Nullable Throwable failure) {
+        if (commandResult != null) {
+            return new Result.Made(commandResult);
         }
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
@@ -183,7 +183,7 @@ public final class Client {
 
     private String shown(Result result) {
         return switch (result) {
-            case Result.Made(var done) -> done.repeated() ? "was done before" : "done";
+            case Result.Made(var commandResult) -> commandResult.repeated() ? "was done before" : "done";
             case Result.Refused(var problem) -> "refused: " + in.names().in(problem.message());
             case Result.Unknown(var why) -> "unknown: " + why;
         };

@@ -2,12 +2,12 @@ package dev.covey.simulation.client;
 
 import dev.covey.model.json.EnumNames;
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Done;
+import dev.covey.master.command.CommandResult;
 import dev.covey.master.command.access.CreateJoinString;
-import dev.covey.master.command.fleet.AskToJoin;
+import dev.covey.master.command.fleet.RequestJoinApproval;
 import dev.covey.master.command.fleet.DecideJoin;
 import dev.covey.master.command.fleet.JoinNode;
-import dev.covey.master.command.fleet.Joiner;
+import dev.covey.master.command.fleet.JoinCandidate;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringSpec.Admission;
 import dev.covey.model.NodeLink;
@@ -67,10 +67,10 @@ final class Joining {
     }
 
     /** Who asked for a join string has it now. */
-    void made(String name, Done done) {
-        done.secret()
+    void made(String name, CommandResult result) {
+        result.secret()
                 .map(JoinSecret::parse)
-                .ifPresent(secret -> tickets.put(name, new Ticket(done.key().id(), secret)));
+                .ifPresent(secret -> tickets.put(name, new Ticket(result.key().id(), secret)));
     }
 
     /** {@code join NAME [as ROLE] [with STRING]}. */
@@ -80,7 +80,7 @@ final class Joining {
 
     /** {@code ask NAME [as ROLE] with STRING}. */
     Command ask(Words words) {
-        return new AskToJoin(ticket(words).id(), attempt(words), joiner(words));
+        return new RequestJoinApproval(ticket(words).id(), attempt(words), joiner(words));
     }
 
     /** {@code approve NAME with STRING}. */
@@ -106,9 +106,9 @@ final class Joining {
         return role == NodeRole.OBSERVER ? Set.of(role, NodeRole.MASTER) : Set.of(role);
     }
 
-    private static Joiner joiner(Words words) {
+    private static JoinCandidate joiner(Words words) {
         String name = words.at(2);
-        return new Joiner(
+        return new JoinCandidate(
                 name,
                 name,
                 roles(words),

@@ -1,17 +1,17 @@
 package dev.covey.simulation.client;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Done;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandResult;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.fleet.AddMaster;
 import dev.covey.master.command.fleet.ChangeCluster;
 import dev.covey.master.command.fleet.ChangeNode;
 import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.master.command.fleet.NodeInput;
 import dev.covey.master.command.fleet.RemoveMaster;
-import dev.covey.master.command.instances.ChangeElastic;
-import dev.covey.master.command.instances.CreateElastic;
+import dev.covey.master.command.instances.ChangeElasticCluster;
+import dev.covey.master.command.instances.CreateElasticCluster;
 import dev.covey.master.command.instances.ElasticSecrets;
 import dev.covey.master.command.vpn.ChangeInbound;
 import dev.covey.master.command.vpn.ChangeUser;
@@ -45,8 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes commands of words, such as {@code user create anna limit 1000}. For one thread. */
 public final class Orders {
 
-    private static final Seals SEALS =
-            new Seals() {
+    private static final StoreSealer SEALS =
+            new StoreSealer() {
                 @Override
                 public SealedSecret seal(String row, String secret) {
                     return ResourceSeeder.sealed(secret);
@@ -75,9 +75,9 @@ public final class Orders {
     }
 
     /** Keeps what was shown once to who gave an order. */
-    public void done(Words words, Done done) {
+    public void done(Words words, CommandResult result) {
         if (words.line().startsWith("join-string create")) {
-            joining.made(words.at(2), done);
+            joining.made(words.at(2), result);
         }
     }
 
@@ -142,7 +142,7 @@ public final class Orders {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Labels.UNCHANGED));
+                        LabelPatch.UNCHANGED));
     }
 
     /** As many instances as it says behind a port; it is found by its name, which is its id. */
@@ -156,20 +156,20 @@ public final class Orders {
                         .put("minSize", size)
                         .put("maxSize", size);
         String name = words.at(2);
-        return new CreateElastic(name, ids.id(), name, form, NO_SECRETS, SEALS);
+        return new CreateElasticCluster(name, ids.id(), name, form, NO_SECRETS, SEALS);
     }
 
     private Command rollout(Words words) {
         ObjectNode form = Json.object().put("image", words.after("image").orElseThrow());
         form.putObject("rollout").put("mode", "rolling");
-        return new ChangeElastic(
+        return new ChangeElasticCluster(
                 words.at(2),
                 OptionalLong.empty(),
                 ids.id(),
                 Optional.empty(),
                 form,
                 NO_SECRETS,
-                Labels.UNCHANGED,
+                LabelPatch.UNCHANGED,
                 SEALS);
     }
 
@@ -181,7 +181,7 @@ public final class Orders {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Labels.UNCHANGED);
+                LabelPatch.UNCHANGED);
     }
 
     private static UserInput user(Words words, Optional<String> name) {
@@ -193,7 +193,7 @@ public final class Orders {
                 words.has("for-ever"),
                 words.after("route").map(List::of),
                 Optional.empty(),
-                Labels.UNCHANGED);
+                LabelPatch.UNCHANGED);
     }
 
     private static InboundInput inbound(
@@ -205,6 +205,6 @@ public final class Orders {
                 words.has("routeless") ? Optional.of("") : words.after("route"),
                 Optional.empty(),
                 Optional.empty(),
-                Labels.UNCHANGED);
+                LabelPatch.UNCHANGED);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.simulation.master;
 
-import dev.covey.master.command.instances.CreateElastic;
-import dev.covey.master.control.operations.Job;
+import dev.covey.master.command.instances.CreateElasticCluster;
+import dev.covey.master.control.operations.OperationJob;
 import dev.covey.master.control.operations.JobContext;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -33,8 +33,8 @@ public final class Chores {
     }
 
     /** Both of them. */
-    public Jobs jobs() {
-        return new Jobs(
+    public JobRegistry jobs() {
+        return new JobRegistry(
                 List.of(new Chore("chore", true), new Chore("errand", false), new Following()));
     }
 
@@ -43,10 +43,10 @@ public final class Chores {
         boolean _ = fails ? failing.add(stage) : failing.remove(stage);
     }
 
-    private static final class Following implements Job {
+    private static final class Following implements OperationJob {
         @Override
         public String type() {
-            return CreateElastic.TYPE;
+            return CreateElasticCluster.TYPE;
         }
 
         @Override
@@ -65,7 +65,7 @@ public final class Chores {
         }
     }
 
-    private final class Chore implements Job {
+    private final class Chore implements OperationJob {
         private final String type;
         private final boolean resumable;
 

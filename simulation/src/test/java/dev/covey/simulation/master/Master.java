@@ -1,17 +1,17 @@
 package dev.covey.simulation.master;
 
-import dev.covey.master.api.http.Body;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Peer;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Target;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.command.Commands;
-import dev.covey.master.control.operations.Jobs;
+import dev.covey.master.api.http.RequestBodySource;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.RequestPeer;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.RequestTarget;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
 import dev.covey.master.reign.ControlPlane;
-import dev.covey.master.reign.Seat;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.reign.MasterContext;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -37,26 +37,26 @@ public final class Master {
     private final MasterStore store;
     private final ClusterTime time;
     private final ControlPlane plane;
-    private final Commands commands;
-    private final Reader reader;
+    private final CommandRunner commands;
+    private final StoreReader reader;
 
     /** Starts the management on a store. */
     public Master(
-            Hardware body, MasterStore store, GroupDoor group, Jobs jobs, NodeProcess process) {
+            Hardware body, MasterStore store, GroupDoor group, JobRegistry jobs, NodeProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
         ResourceCache cache = new ResourceCache();
-        this.commands = new Commands(store, time::now, body.ids(), cache);
-        this.reader = new Reader(store, cache, body.clock());
+        this.commands = new CommandRunner(store, time::now, body.ids(), cache);
+        this.reader = new StoreReader(store, cache, body.clock());
         this.plane =
                 new ControlPlane(
-                                new Seat(
+                                new MasterContext(
                                         body.machine(),
-                                        new Seat.Storage(store, cache, group),
-                                        new Seat.Timing(body.clock(), time),
+                                        new MasterContext.Storage(store, cache, group),
+                                        new MasterContext.Timing(body.clock(), time),
                                         body.ids(),
                                         secrets(),
-                                        new Telemetry(),
+                                        new ClusterMetrics(),
                                         jobs,
                                         job ->
                                                 process.later(
@@ -65,8 +65,8 @@ public final class Master {
                         .start();
     }
 
-    private Seat.Secrets secrets() {
-        return new Seat.Secrets(
+    private MasterContext.Secrets secrets() {
+        return new MasterContext.Secrets(
                 (row, secret) -> ResourceSeeder.open(secret),
                 (node, request, keys) -> CompletableFuture.completedStage(Papers.issue(time.now())),
                 Papers::sign);
@@ -83,20 +83,20 @@ public final class Master {
     }
 
     /** What people ask for, done by the active master. */
-    public Commands commands() {
+    public CommandRunner commands() {
         return commands;
     }
 
     /** What the API would answer a reader from: up to date, or marked with its age. */
-    public Reading read() {
-        Request request =
-                new Request(
-                        Method.GET,
-                        Target.parse("/", ""),
+    public ReadResult read() {
+        ApiRequest request =
+                new ApiRequest(
+                        RequestMethod.GET,
+                        RequestTarget.parse("/", ""),
                         _ -> Optional.empty(),
-                        Body.NONE,
-                        new Peer(InetAddress.getLoopbackAddress(), List.of()));
-        List<Reading> readings = new ArrayList<>();
+                        RequestBodySource.NONE,
+                        new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
+        List<ReadResult> readings = new ArrayList<>();
         store.withoutWaiting(() -> readings.add(reader.reading(request)));
         return readings.getFirst();
     }

@@ -1,8 +1,8 @@
 package dev.covey.simulation.story;
 
 import dev.covey.model.json.EnumNames;
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.rows.Counter;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
@@ -110,14 +110,14 @@ final class Asking {
     /** {@code read NAME at MASTER}: how a user stands. */
     private void read(Words line) {
         String master = line.after("at").orElseThrow();
-        Reading reading = simulation.machine(master).master().orElseThrow().read();
-        Resource<UserSpec, UserStatus> user = reading.resources().find(Type.USER, line.at(1));
+        ReadResult readResult = simulation.machine(master).master().orElseThrow().read();
+        Resource<UserSpec, UserStatus> user = readResult.resources().find(Type.USER, line.at(1));
         long used =
-                Counter.of(reading.resources().view(), user.spec().number())
+                UsageCounter.of(readResult.resources().view(), user.spec().number())
                         .used(user.spec().usedOffsetBytes());
         String age =
-                reading.staleSeconds().isPresent()
-                        ? "stale for %d seconds".formatted(reading.staleSeconds().getAsLong())
+                readResult.staleSeconds().isPresent()
+                        ? "stale for %d seconds".formatted(readResult.staleSeconds().getAsLong())
                         : "up to date";
         String state =
                 user.status().map(s -> EnumNames.of(s.state())).orElse("new");

@@ -1,6 +1,6 @@
 package dev.covey.simulation.time;
 
-import dev.covey.master.reign.Drive;
+import dev.covey.master.reign.StepScheduler;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * A process on a machine: steps its machines, can be frozen, and takes everything along when it
  * ends. For one thread.
  */
-public final class NodeProcess implements Drive {
+public final class NodeProcess implements StepScheduler {
 
     /** How long a woken thread takes to run; also the least pause between two steps. */
     private static final Duration TICK = Duration.ofNanos(100_000);
@@ -67,7 +67,7 @@ public final class NodeProcess implements Drive {
     }
 
     @Override
-    public Driven start(String machine, StepLoop.Step step) {
+    public StepHandle start(String machine, StepLoop.Step step) {
         Stepper stepper = new Stepper(step);
         stepper.wake();
         return stepper;
@@ -102,7 +102,7 @@ public final class NodeProcess implements Drive {
         return !ended && !frozen;
     }
 
-    private final class Stepper implements Driven {
+    private final class Stepper implements StepHandle {
         private final StepLoop.Step step;
         private long due = Long.MAX_VALUE;
         private boolean closed;

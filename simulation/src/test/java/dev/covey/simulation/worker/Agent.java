@@ -22,7 +22,7 @@ import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.worker.VpnReconciler;
-import dev.covey.master.reign.Drive;
+import dev.covey.master.reign.StepScheduler;
 import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;
@@ -103,17 +103,17 @@ public final class Agent {
                         Optional.empty());
         this.connector = new MasterConnector(dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
         DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
-        Drive.Driven talking = process.start("session", watched(connector));
+        StepScheduler.StepHandle talking = process.start("session", watched(connector));
         connector.onWork(talking::wake);
         report.onChange(talking::wake);
         if (roles.contains(NodeRole.WORKER)) {
             VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
-            Drive.Driven working = process.start("worker", works);
+            StepScheduler.StepHandle working = process.start("worker", works);
             desired.onChange(working::wake);
-            Drive.Driven keeping = process.start("instances", keeper(leases, report));
+            StepScheduler.StepHandle keeping = process.start("instances", keeper(leases, report));
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);
-            Drive.Driven leading =
+            StepScheduler.StepHandle leading =
                     process.start("balancers", new LoadBalancerReconciler(desired, body.porter(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);

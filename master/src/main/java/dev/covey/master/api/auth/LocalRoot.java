@@ -1,7 +1,7 @@
 package dev.covey.master.api.auth;
 
-import dev.covey.master.api.http.Request;
-import dev.covey.master.command.Actor;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.command.CommandActor;
 import dev.covey.model.AccessRole;
 import dev.covey.pki.Sha256Digests;
 import java.net.InetAddress;
@@ -18,10 +18,10 @@ import java.util.Optional;
 public record LocalRoot(String token, String node, InetAddress listen) {
 
     /** The actor, if this is root's token and it comes from this machine. */
-    Optional<Actor> recognise(Request request, String given) {
+    Optional<CommandActor> recognise(ApiRequest request, String given) {
         InetAddress from = request.peer().address();
         return Sha256Digests.constantTimeEquals(token, given) && (from.isLoopbackAddress() || from.equals(listen))
-                ? Optional.of(new Actor("root@" + node, AccessRole.ADMIN))
+                ? Optional.of(new CommandActor("root@" + node, AccessRole.ADMIN))
                 : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.master.api.door;
 
-import dev.covey.master.api.http.Problems;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ProblemResponses;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.StoreLeadership;
@@ -27,7 +27,7 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
      * its answer and is repeatable, this sends it once more under its id. Only a success then
      * replaces the unknown outcome: a refusal may be the effect of the first attempt.
      */
-    Optional<Response> run(boolean repeatable, Supplier<Optional<Response>> attempt) {
+    Optional<ApiResponse> run(boolean repeatable, Supplier<Optional<ApiResponse>> attempt) {
         boolean forwards = !leadership.leadershipState().isActive();
         try {
             return untilAvailable(attempt);
@@ -43,11 +43,11 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
     }
 
     /** Repeats what was refused with "nothing was done". Throws only for an unknown outcome. */
-    private Optional<Response> untilAvailable(Supplier<Optional<Response>> attempt) {
+    private Optional<ApiResponse> untilAvailable(Supplier<Optional<ApiResponse>> attempt) {
         long since = clock.nanos();
         while (true) {
             LeadershipState before = leadership.leadershipState();
-            Optional<Response> answer = answer(attempt);
+            Optional<ApiResponse> answer = answer(attempt);
             if (answer.filter(response -> response.status() != UNAVAILABLE).isPresent()
                     || clock.since(since).compareTo(TIMEOUT) > 0
                     || Thread.currentThread().isInterrupted()) {
@@ -60,14 +60,14 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
         }
     }
 
-    private static Optional<Response> answer(Supplier<Optional<Response>> attempt) {
+    private static Optional<ApiResponse> answer(Supplier<Optional<ApiResponse>> attempt) {
         try {
             return attempt.get();
         } catch (ProblemException e) {
             if (e.problem() instanceof Problem.Unknown) {
                 throw e;
             }
-            return Optional.of(Problems.response(e.problem()));
+            return Optional.of(ProblemResponses.response(e.problem()));
         }
     }
 }

@@ -6,10 +6,10 @@ import java.util.List;
  * A method and a path template such as {@code /v1/clusters/self/nodes/{node}:drain}: segments are
  * literal or one variable in braces, which may be followed by a literal verb after a colon.
  */
-public record HttpRoute(Method method, String template) {
+public record HttpRoute(RequestMethod method, String template) {
 
     /** Reads a template. */
-    public static HttpRoute of(Method method, String template) {
+    public static HttpRoute of(RequestMethod method, String template) {
         return new HttpRoute(method, template);
     }
 

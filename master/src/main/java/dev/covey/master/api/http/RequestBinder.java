@@ -23,21 +23,21 @@ public final class RequestBinder {
 
     /** Reads the record and refuses unknown fields. */
     public static <R extends Record> R read(ObjectNode body, Class<R> type) {
-        return bindAll(new Fields(body), type);
+        return bindAll(new RequestFields(body), type);
     }
 
     /** Reads the record from a body whose other fields the caller checks. */
     public static <R extends Record> R readPart(ObjectNode body, Class<R> type) {
-        return bind(new Fields(body), type);
+        return bind(new RequestFields(body), type);
     }
 
-    private static <R> R bindAll(Fields fields, Class<R> type) {
+    private static <R> R bindAll(RequestFields fields, Class<R> type) {
         R request = bind(fields, type);
-        fields.end();
+        fields.rejectUnknown();
         return request;
     }
 
-    private static <R> R bind(Fields fields, Class<R> type) {
+    private static <R> R bind(RequestFields fields, Class<R> type) {
         RecordComponent[] components = type.getRecordComponents();
         try {
             Constructor<R> constructor =
@@ -55,7 +55,7 @@ public final class RequestBinder {
         }
     }
 
-    private static Object argument(Fields fields, RecordComponent component) {
+    private static Object argument(RequestFields fields, RecordComponent component) {
         JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
         String name = renamed == null ? component.getName() : renamed.value();
         IntRange range = component.getAnnotation(IntRange.class);
@@ -79,7 +79,7 @@ public final class RequestBinder {
     }
 
     @SuppressWarnings("unchecked") // The enum's type is known only at run time.
-    private static Optional<?> value(Fields fields, String name, Type type) {
+    private static Optional<?> value(RequestFields fields, String name, Type type) {
         if (!(type instanceof Class<?> raw)) {
             Class<?> item = (Class<?>) element(type);
             return item == String.class

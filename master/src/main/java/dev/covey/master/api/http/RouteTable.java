@@ -51,22 +51,22 @@ public final class RouteTable<T> {
     }
 
     /** Finds the route of a request; refuses an unknown path and a method that it does not have. */
-    public Match<T> find(Method method, List<String> segments) {
-        return lookup(method, segments).orElseThrow(Refusals::noSuchPath);
+    public Match<T> find(RequestMethod method, List<String> segments) {
+        return lookup(method, segments).orElseThrow(HttpErrors::noSuchPath);
     }
 
     /** Like {@link #find}, but returns empty for an unknown path. */
-    public Optional<Match<T>> lookup(Method method, List<String> segments) {
+    public Optional<Match<T>> lookup(RequestMethod method, List<String> segments) {
         Tree tree = descend(root, segments, 0);
         if (tree == null) {
             return Optional.empty();
         }
         Leaf<T> leaf = tree.leaves.get(method);
-        if (leaf == null && method == Method.HEAD) {
-            leaf = tree.leaves.get(Method.GET);
+        if (leaf == null && method == RequestMethod.HEAD) {
+            leaf = tree.leaves.get(RequestMethod.GET);
         }
         if (leaf == null) {
-            throw Refusals.methodNotAllowed(String.join(", ", names(tree)));
+            throw HttpErrors.methodNotAllowed(String.join(", ", names(tree)));
         }
         return Optional.of(new Match<>(leaf.route(), leaf.value(), variables(leaf, segments)));
     }
@@ -111,6 +111,6 @@ public final class RouteTable<T> {
     private final class Tree {
         final Map<String, Tree> literals = new HashMap<>();
         final Map<String, Tree> variables = new HashMap<>();
-        final Map<Method, Leaf<T>> leaves = new EnumMap<>(Method.class);
+        final Map<RequestMethod, Leaf<T>> leaves = new EnumMap<>(RequestMethod.class);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.api.openapi;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,14 +14,14 @@ public final class OpenApiEndpoint {
     private OpenApiEndpoint() {}
 
     /** Returns the endpoint. */
-    public static Endpoint create() {
+    public static ApiEndpoint create() {
         try (InputStream in = OpenApiEndpoint.class.getResourceAsStream("/openapi.json")) {
             byte[] document = Objects.requireNonNull(in).readAllBytes();
-            return Endpoint.reads(
+            return ApiEndpoint.reads(
                     "/v1/openapi.json",
-                    Access.PUBLIC,
-                    Doc.reads("system", "Returns this OpenAPI document.", "application/json"),
-                    _ -> Response.of(200, "application/json", document));
+                    AccessLevel.PUBLIC,
+                    EndpointDoc.reads("system", "Returns this OpenAPI document.", "application/json"),
+                    _ -> ApiResponse.of(200, "application/json", document));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,14 +1,14 @@
 package dev.covey.master.api.resource;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.AdminView;
 import dev.covey.master.api.shape.AuditView;
 import dev.covey.master.api.shape.TokenView;
@@ -37,115 +37,115 @@ public final class AccountEndpoints {
     private static final String ADMINS_TAG = "admins";
     private static final String TOKENS_TAG = "tokens";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Logins logins;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final LoginService logins;
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public AccountEndpoints(Desk desk, Lists lists, Logins logins, IdGenerator ids) {
-        this.desk = desk;
+    public AccountEndpoints(CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
+        this.executor = executor;
         this.lists = lists;
         this.logins = logins;
         this.ids = ids;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
-        List<Endpoint> all = new ArrayList<>(admins());
+    public List<ApiEndpoint> endpoints() {
+        List<ApiEndpoint> all = new ArrayList<>(admins());
         all.addAll(tokens());
         return all;
     }
 
-    private List<Endpoint> admins() {
+    private List<ApiEndpoint> admins() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ADMINS,
-                        Access.ADMIN,
-                        Doc.lists(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.lists(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
                         call -> lists.of(call, Kind.ADMIN)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ADMINS,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 ADMINS_TAG,
                                 "Creates an administrator.",
                                 CreateAdminRequest.class,
                                 AdminWithSecretView.class),
                         this::createAdmin),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ADMIN,
-                        Access.ADMIN,
-                        Doc.reads(ADMINS_TAG, "Returns an administrator.", AdminView.class),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(ADMINS_TAG, "Returns an administrator.", AdminView.class),
                         this::getAdmin),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ADMIN,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 ADMINS_TAG,
                                 "Updates an administrator.",
                                 UpdateAdminRequest.class,
                                 AdminView.class),
                         this::changeAdmin),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ADMIN,
-                        Access.ADMIN,
-                        Doc.does(ADMINS_TAG, "Deletes an administrator and closes their sessions."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(ADMINS_TAG, "Deletes an administrator and closes their sessions."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new DeleteAdmin(call.variable("admin"), call.ifMatch()))),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ADMIN + ":reset",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 ADMINS_TAG,
                                 "Resets an administrator's password.",
                                 AdminWithSecretView.class),
                         this::reset));
     }
 
-    private List<Endpoint> tokens() {
+    private List<ApiEndpoint> tokens() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         TOKENS,
-                        Access.ADMIN,
-                        Doc.lists(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.lists(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
                         call -> lists.of(call, Kind.TOKEN)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         TOKENS,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TOKENS_TAG,
                                 "Creates an API token.",
                                 CreateTokenRequest.class,
                                 TokenWithSecretView.class),
                         this::createToken),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         TOKENS + "/{token}",
-                        Access.ADMIN,
-                        Doc.does(TOKENS_TAG, "Revokes and deletes an API token."),
-                        call -> desk.finish(call, new DeleteToken(call.variable("token")))),
-                Endpoint.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TOKENS_TAG, "Revokes and deletes an API token."),
+                        call -> executor.finish(call, new DeleteToken(call.variable("token")))),
+                ApiEndpoint.reads(
                         "/v1/audit",
-                        Access.ADMIN,
-                        Doc.lists(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.lists(
                                 "audit", "Lists audit log entries, newest first.", AuditView.class),
                         call -> lists.of(call, Kind.AUDIT)));
     }
 
-    private Response getAdmin(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.ADMIN, call.variable("admin")));
+    private ApiResponse getAdmin(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.ADMIN, call.variable("admin")));
     }
 
-    private Response createAdmin(Call call) {
+    private ApiResponse createAdmin(ApiCall call) {
         var body = call.body(CreateAdminRequest.class);
         String name = body.name();
         AccessRole role = body.role().orElse(AccessRole.ADMIN);
@@ -153,20 +153,20 @@ public final class AccountEndpoints {
         String password = chosen.orElseGet(() -> PasswordPolicy.generate(ids::secret));
         CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
         return chosen.isPresent()
-                ? desk.make(call, create)
-                : desk.make(call, create, "password", password);
+                ? executor.create(call, create)
+                : executor.create(call, create, "password", password);
     }
 
-    private Response changeAdmin(Call call) {
+    private ApiResponse changeAdmin(ApiCall call) {
         var body = call.body(UpdateAdminRequest.class);
         ChangeAdmin change =
                 new ChangeAdmin(call.variable("admin"), call.ifMatch(), body.name(), body.role());
-        return desk.change(call, change);
+        return executor.change(call, change);
     }
 
-    private Response reset(Call call) {
+    private ApiResponse reset(ApiCall call) {
         String password = PasswordPolicy.generate(ids::secret);
-        return desk.change(
+        return executor.change(
                 call,
                 new SetPassword(
                         call.variable("admin"), logins.hash(password), true, Optional.empty()),
@@ -174,12 +174,12 @@ public final class AccountEndpoints {
                 password);
     }
 
-    private Response createToken(Call call) {
+    private ApiResponse createToken(ApiCall call) {
         var body = call.body(CreateTokenRequest.class);
         CreateToken create =
                 new CreateToken(
                         body.name(), body.role().orElse(AccessRole.VIEWER), body.expiresAt());
-        return desk.make(call, create, "token");
+        return executor.create(call, create, "token");
     }
 
     /** The request to create one admin. */

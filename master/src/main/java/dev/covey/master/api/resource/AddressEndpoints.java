@@ -1,19 +1,19 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.model.HostPort;
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.address.HostAddresses;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.command.Seals;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.fleet.ChangeAddress;
-import dev.covey.master.dns.Publisher;
+import dev.covey.master.dns.DnsPublisher;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.DnsName;
@@ -38,12 +38,12 @@ public final class AddressEndpoints {
 
     private static final String TAG = "clusters";
     private static final String ADDRESS = SELF + "/address";
-    private static final int LONGEST_SECRET = 512;
+    private static final int MAX_SECRET = 512;
 
-    private final Desk desk;
-    private final Seals seals;
+    private final CommandExecutor executor;
+    private final StoreSealer seals;
     private final HostAddresses host;
-    private final Publisher publisher;
+    private final DnsPublisher publisher;
     private final IntConsumer ports;
 
     /**
@@ -52,8 +52,8 @@ public final class AddressEndpoints {
      * @param ports rejects a port on which this master cannot serve DNS
      */
     public AddressEndpoints(
-            Desk desk, Seals seals, HostAddresses host, Publisher publisher, IntConsumer ports) {
-        this.desk = desk;
+            CommandExecutor executor, StoreSealer seals, HostAddresses host, DnsPublisher publisher, IntConsumer ports) {
+        this.executor = executor;
         this.seals = seals;
         this.host = host;
         this.publisher = publisher;
@@ -61,7 +61,7 @@ public final class AddressEndpoints {
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
                 sets(
                         "/virtual-ip",
@@ -101,34 +101,34 @@ public final class AddressEndpoints {
                         was -> was.withDnsZone(Optional.empty())));
     }
 
-    private <R extends Record> Endpoint sets(
+    private <R extends Record> ApiEndpoint sets(
             String path,
             String summary,
             Class<R> request,
             Function<R, UnaryOperator<StableAddress>> toChange) {
-        return Endpoint.writes(
-                Method.PUT,
+        return ApiEndpoint.writes(
+                RequestMethod.PUT,
                 ADDRESS + path,
-                Access.ADMIN,
-                Doc.takes(TAG, summary, request, ClusterSpec.class),
-                call -> desk.change(call, change(call, toChange.apply(call.body(request)))));
+                AccessLevel.ADMIN,
+                EndpointDoc.takes(TAG, summary, request, ClusterSpec.class),
+                call -> executor.change(call, change(call, toChange.apply(call.body(request)))));
     }
 
-    private Endpoint deletes(String path, String summary, UnaryOperator<StableAddress> change) {
-        return Endpoint.writes(
-                Method.DELETE,
+    private ApiEndpoint deletes(String path, String summary, UnaryOperator<StableAddress> change) {
+        return ApiEndpoint.writes(
+                RequestMethod.DELETE,
                 ADDRESS + path,
-                Access.ADMIN,
-                Doc.does(TAG, summary),
-                call -> desk.finish(call, change(call, change)));
+                AccessLevel.ADMIN,
+                EndpointDoc.noContent(TAG, summary),
+                call -> executor.finish(call, change(call, change)));
     }
 
-    private ChangeAddress change(Call call, UnaryOperator<StableAddress> change) {
+    private ChangeAddress change(ApiCall call, UnaryOperator<StableAddress> change) {
         return new ChangeAddress(cluster(), call.ifMatch(), change);
     }
 
     private String cluster() {
-        return desk.reader().local().needOwnCluster().id();
+        return executor.reader().local().needOwnCluster().id();
     }
 
     private UnaryOperator<StableAddress> virtualIp(SetVirtualIpRequest body) {
@@ -140,7 +140,7 @@ public final class AddressEndpoints {
     private UnaryOperator<StableAddress> dnsName(SetDnsNameRequest body) {
         String secret = body.secret();
         FieldChecks.that(
-                secret.length() <= LONGEST_SECRET && secret.matches("[A-Za-z0-9+/]+={0,2}"),
+                secret.length() <= MAX_SECRET && secret.matches("[A-Za-z0-9+/]+={0,2}"),
                 "secret",
                 "the key in base64",
                 "something else");

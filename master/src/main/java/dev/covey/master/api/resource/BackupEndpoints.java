@@ -1,20 +1,20 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.RequestMethod;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.OperationView;
-import dev.covey.master.backup.SavedFiles;
-import dev.covey.master.backup.record.SaveRecord;
-import dev.covey.master.command.Seals;
+import dev.covey.master.backup.BackupLister;
+import dev.covey.master.backup.record.BackupHistory;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.fleet.ChangeBackups;
 import dev.covey.master.command.work.StartBackup;
 import dev.covey.model.BackupSchedule;
@@ -30,60 +30,60 @@ public final class BackupEndpoints {
     private static final String TAG = "backups";
     private static final String ALL = SELF + "/backups";
 
-    private final Desk desk;
-    private final SavedFiles files;
-    private final Seals seals;
+    private final CommandExecutor executor;
+    private final BackupLister files;
+    private final StoreSealer seals;
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public BackupEndpoints(Desk desk, SavedFiles files, Seals seals, IdGenerator ids) {
-        this.desk = desk;
+    public BackupEndpoints(CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
+        this.executor = executor;
         this.files = files;
         this.seals = seals;
         this.ids = ids;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         ALL,
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Returns the backup destination, the schedule and the existing"
                                         + " backups.",
                                 BackupsView.class),
                         this::show),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ALL,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Updates the backup destination and schedule.",
                                 UpdateBackupScheduleRequest.class,
                                 ClusterSpec.class),
                         this::change),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Starts a backup.",
-                                Doc.Payload.of(StartBackupRequest.class),
+                                EndpointDoc.Payload.of(StartBackupRequest.class),
                                 202,
-                                Doc.Payload.of(OperationView.class)),
+                                EndpointDoc.Payload.of(OperationView.class)),
                         this::save));
     }
 
-    private Response show(Call call) {
-        Reading reading = desk.reading(call);
-        SaveRecord saved = SaveRecord.of(reading.resources());
+    private ApiResponse show(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        BackupHistory saved = BackupHistory.of(result.resources());
         var schedule = saved.schedule();
         var access = schedule.flatMap(BackupSchedule::access);
-        SavedFiles.Found found = files.of(reading.resources().needOwnCluster());
+        BackupLister.Found found = files.of(result.resources().needOwnCluster());
         var items =
                 found.files().stream()
                         .map(
@@ -93,8 +93,8 @@ public final class BackupEndpoints {
                                                 file.name().savedAt(),
                                                 file.bytes()))
                         .toList();
-        return reading.mark(
-                Response.json(
+        return result.mark(
+                ApiResponse.json(
                         new BackupsView(
                                 schedule.map(BackupSchedule::to),
                                 schedule.map(BackupSchedule::everyHours),
@@ -107,10 +107,10 @@ public final class BackupEndpoints {
                                 items)));
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateBackupScheduleRequest.class);
-        ChangeBackups.Wish wish =
-                new ChangeBackups.Wish(
+        ChangeBackups.Settings settings =
+                new ChangeBackups.Settings(
                         body.to(),
                         body.everyHours(),
                         body.keep(),
@@ -120,14 +120,14 @@ public final class BackupEndpoints {
                                 body.region(),
                                 body.accessKey(),
                                 body.secretKey()));
-        String cluster = desk.reader().local().needOwnCluster().id();
-        return desk.change(call, new ChangeBackups(cluster, wish, seals));
+        String cluster = executor.reader().local().needOwnCluster().id();
+        return executor.change(call, new ChangeBackups(cluster, settings, seals));
     }
 
-    private Response save(Call call) {
+    private ApiResponse save(ApiCall call) {
         var body = call.body(StartBackupRequest.class);
         StartBackup start = new StartBackup(ids.id(), body.to());
-        return desk.accept(call, start);
+        return executor.accept(call, start);
     }
 
     /** The request to update the backup schedule. */

@@ -1,19 +1,19 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.acme.record.OrderRecord;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.CertificateShapes;
+import dev.covey.master.acme.record.PublicOrderHistory;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.api.shape.CertificateRenderer;
 import dev.covey.master.api.shape.OperationView;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.trust.ChooseAcme;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.trust.ConfigureAcme;
 import dev.covey.master.command.trust.StartRotation;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
@@ -37,7 +37,7 @@ public final class CertificateEndpoints {
         AUTHORITY
     }
 
-    private final Desk desk;
+    private final CommandExecutor executor;
     private final Supplier<TrustBundle> authorities;
     private final InstantSource time;
     private final IdGenerator ids;
@@ -49,60 +49,60 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            Desk desk, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
-        this.desk = desk;
+            CommandExecutor executor, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
+        this.executor = executor;
         this.authorities = authorities;
         this.time = time;
         this.ids = ids;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Lists node, console and CA certificates.",
                                 CertificatesView.class),
                         this::list),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL + ":rotate",
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Rotates node keys and certificates, or the CA, without downtime.",
-                                Doc.Payload.of(StartRotationRequest.class),
+                                EndpointDoc.Payload.of(StartRotationRequest.class),
                                 202,
-                                Doc.Payload.of(OperationView.class)),
+                                EndpointDoc.Payload.of(OperationView.class)),
                         this::rotate),
-                Endpoint.writes(
-                        Method.PUT,
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
                         ALL + "/acme",
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Enables a publicly trusted ACME certificate for the masters,"
                                         + " renewed automatically.",
                                 SetAcmeServerRequest.class,
                                 ClusterSpec.class),
                         this::choose),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ALL + "/acme",
-                        Access.ADMIN,
-                        Doc.does(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(
                                 TAG,
                                 "Disables ACME. Masters serve the cluster's own certificate"
                                         + " again."),
                         call ->
-                                desk.finish(
-                                        call, new ChooseAcme(Optional.empty(), call.ifMatch()))));
+                                executor.finish(
+                                        call, new ConfigureAcme(Optional.empty(), call.ifMatch()))));
     }
 
-    private Response choose(Call call) {
+    private ApiResponse choose(ApiCall call) {
         var body = call.body(SetAcmeServerRequest.class);
         AcmeSettings settings =
                 new AcmeSettings(
@@ -111,23 +111,23 @@ public final class CertificateEndpoints {
                         time.instant());
         boolean agreed = body.agree().orElse(false);
         FieldChecks.that(agreed, "agree", "true, to accept the ACME service's terms", false);
-        if (OrderRecord.of(desk.reader().local()).names().isEmpty()) {
-            throw Expect.conflict(
+        if (PublicOrderHistory.of(executor.reader().local()).names().isEmpty()) {
+            throw CommandPreconditions.conflict(
                     "no_public_name",
                     "Expected a master with a DNS name as its public address, but none has one. Set"
                         + " one with 'covey node update NODE --public-address vpn.example.org'.");
         }
-        return desk.change(call, new ChooseAcme(Optional.of(settings), call.ifMatch()));
+        return executor.change(call, new ConfigureAcme(Optional.of(settings), call.ifMatch()));
     }
 
-    private Response list(Call call) {
-        Reading reading = desk.reading(call);
-        var items = new CertificateShapes(reading.resources(), time.instant()).all();
-        return reading.mark(
-                Response.json(new CertificatesView(items, reading.resources().view().revision())));
+    private ApiResponse list(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        var items = new CertificateRenderer(result.resources(), time.instant()).all();
+        return result.mark(
+                ApiResponse.json(new CertificatesView(items, result.resources().view().revision())));
     }
 
-    private Response rotate(Call call) {
+    private ApiResponse rotate(ApiCall call) {
         var body = call.body(StartRotationRequest.class);
         What what = body.what();
         Optional<String> node = body.node();
@@ -138,7 +138,7 @@ public final class CertificateEndpoints {
                 node.orElse(""));
         String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
         String from = X509Fingerprint.of(authorities.get().current());
-        return desk.accept(call, new StartRotation(ids.id(), type, node, from));
+        return executor.accept(call, new StartRotation(ids.id(), type, node, from));
     }
 
     /** The request to set the ACME server. */
@@ -149,5 +149,5 @@ public final class CertificateEndpoints {
     record StartRotationRequest(What what, Optional<String> node) {}
 
     /** All certificates of the cluster. */
-    record CertificatesView(List<CertificateShapes.CertificateView> items, long revision) {}
+    record CertificatesView(List<CertificateRenderer.CertificateView> items, long revision) {}
 }

@@ -1,21 +1,21 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.CloudView;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.instances.CreateCloud;
 import dev.covey.master.command.instances.DeleteCloud;
-import dev.covey.master.openstack.Login;
-import dev.covey.master.openstack.Offer;
-import dev.covey.master.openstack.StackKeeper;
+import dev.covey.master.openstack.CloudCredentials;
+import dev.covey.master.openstack.ProjectInventory;
+import dev.covey.master.openstack.StackEffectHandler;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.Key;
@@ -37,15 +37,15 @@ public final class CloudEndpoints {
     private static final String ALL = SELF + "/clouds";
     private static final String ONE = ALL + "/{cloud}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Seals seals;
-    private final StackKeeper keeper;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final StoreSealer seals;
+    private final StackEffectHandler keeper;
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public CloudEndpoints(Desk desk, Lists lists, Seals seals, StackKeeper keeper, IdGenerator ids) {
-        this.desk = desk;
+    public CloudEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+        this.executor = executor;
         this.lists = lists;
         this.seals = seals;
         this.keeper = keeper;
@@ -53,55 +53,55 @@ public final class CloudEndpoints {
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists clouds, by name.", CloudView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists clouds, by name.", CloudView.class),
                         call -> lists.of(call, Kind.CLOUD)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Adds a cloud after verifying its credentials.",
                                 CreateCloudRequest.class,
                                 CloudView.class),
                         this::create),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a cloud.", CloudView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a cloud.", CloudView.class),
                         this::get),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE + "/offer",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Lists the cloud's resources that elastic clusters can use.",
-                                Offer.class),
+                                ProjectInventory.class),
                         this::offer),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Removes a cloud that is no longer in use."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new DeleteCloud(call.variable("cloud"), call.ifMatch()))));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.CLOUD, call.variable("cloud")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.CLOUD, call.variable("cloud")));
     }
 
-    private Response offer(Call call) {
-        var cloud = desk.reading(call).resources().find(Type.CLOUD, call.variable("cloud"));
-        return Response.json(Json.tree(keeper.offer(cloud)));
+    private ApiResponse offer(ApiCall call) {
+        var cloud = executor.reading(call).resources().find(Type.CLOUD, call.variable("cloud"));
+        return ApiResponse.json(Json.tree(keeper.inventory(cloud)));
     }
 
     private static String authorities(CreateCloudRequest body) {
@@ -110,7 +110,7 @@ public final class CloudEndpoints {
         return pem.isEmpty() ? "" : PemCodec.text(PemCodec.certificates(pem));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateCloudRequest.class);
         String name = body.name();
         FieldChecks.name("name", name);
@@ -128,10 +128,10 @@ public final class CloudEndpoints {
                         body.network(),
                         body.publicNetwork().orElse(""),
                         body.dnsZone().orElse(""));
-        Menu menu = new Menu(keeper.offer(Login.of(cloud, secret)));
-        menu.check("network", cloud.network());
-        menu.check("publicNetwork", cloud.publicNetwork());
-        return desk.make(call, new CreateCloud(id, name, cloud));
+        CloudResourceValidator validator = new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
+        validator.check("network", cloud.network());
+        validator.check("publicNetwork", cloud.publicNetwork());
+        return executor.create(call, new CreateCloud(id, name, cloud));
     }
 
     /**

@@ -1,17 +1,17 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.live.Streams;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.live.WatchStreams;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.ClusterView;
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.master.command.fleet.ChangeCluster;
 import dev.covey.model.Kind;
 import java.util.Arrays;
@@ -28,42 +28,42 @@ public final class ClusterEndpoints {
     /** Kinds that only administrators may watch. */
     private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
 
-    private final Desk desk;
-    private final Lists lists;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
 
     /** Creates the endpoints. */
-    public ClusterEndpoints(Desk desk, Lists lists) {
-        this.desk = desk;
+    public ClusterEndpoints(CommandExecutor executor, ListHandler lists) {
+        this.executor = executor;
         this.lists = lists;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         "/v1/clusters",
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists clusters.", ClusterView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists clusters.", ClusterView.class),
                         call -> lists.of(call, Kind.CLUSTER)),
-                Endpoint.live(
+                ApiEndpoint.live(
                         SELF,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns this cluster.", ClusterView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns this cluster.", ClusterView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         SELF,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Updates this cluster.",
                                 UpdateOwnClusterRequest.class,
                                 ClusterView.class),
                         this::change),
-                Endpoint.live(
+                ApiEndpoint.live(
                         SELF + "/watch",
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Watches several resource kinds in one stream, for example"
                                         + " ?kinds=nodes,users,metrics.",
@@ -71,29 +71,29 @@ public final class ClusterEndpoints {
                         this::watch));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().needOwnCluster());
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().needOwnCluster());
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateOwnClusterRequest.class);
         ChangeCluster change =
                 new ChangeCluster(
-                        desk.reader().local().needOwnCluster().id(),
+                        executor.reader().local().needOwnCluster().id(),
                         call.ifMatch(),
                         body.name(),
                         body.profileTitle(),
                         body.supportUrl(),
                         body.electionTimeoutMillis(),
-                        new Labels(body.labels()));
-        return desk.change(call, change);
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
     }
 
-    private Response watch(Call call) {
+    private ApiResponse watch(ApiCall call) {
         String words = call.request().target().parameter("kinds").orElse(USUAL_KINDS);
         boolean metrics = Arrays.asList(words.split(",")).contains("metrics");
-        var kinds = Streams.kinds(words);
+        var kinds = WatchStreams.kinds(words);
         if (!call.caller().isAdmin()) {
             kinds.removeIf(ACCOUNTS::contains);
         }

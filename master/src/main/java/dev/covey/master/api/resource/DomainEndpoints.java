@@ -1,17 +1,17 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.acme.DomainJob;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
+import dev.covey.master.acme.DomainCertificateJob;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
 import dev.covey.master.api.http.ResourceList;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.DomainView;
 import dev.covey.master.api.shape.ViewContext;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.domain.AddDomain;
 import dev.covey.master.command.domain.RemoveDomain;
 import dev.covey.model.AcmeSettings;
@@ -40,8 +40,8 @@ public final class DomainEndpoints {
     private static final String ALL = "/v1/clusters/{name}/{id}/domains";
     private static final String ONE = ALL + "/{domain}";
 
-    private final Desk desk;
-    private final Seals seals;
+    private final CommandExecutor executor;
+    private final StoreSealer seals;
     private final InstantSource time;
     private final IdGenerator ids;
 
@@ -50,40 +50,40 @@ public final class DomainEndpoints {
      *
      * @param time cluster time
      */
-    public DomainEndpoints(Desk desk, Seals seals, InstantSource time, IdGenerator ids) {
-        this.desk = desk;
+    public DomainEndpoints(CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
+        this.executor = executor;
         this.seals = seals;
         this.time = time;
         this.ids = ids;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
                                 TAG, "Lists the domains of an elastic cluster.", DomainView.class),
                         this::list),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Adds a TLS domain to an elastic cluster, with your own certificate"
                                         + " or one from an ACME service.",
                                 AddDomainRequest.class,
                                 DomainView.class),
                         this::add),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Removes a domain from an elastic cluster."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new RemoveDomain(
                                                 call.variable("id"),
@@ -91,27 +91,27 @@ public final class DomainEndpoints {
                                                 call.ifMatch()))));
     }
 
-    private Response list(Call call) {
-        Reading reading = desk.reading(call);
-        Resources resources = reading.resources();
+    private ApiResponse list(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        Resources resources = result.resources();
         String cluster = resources.require(Type.CLUSTER, call.variable("id")).id();
 
-        ViewContext views = new ViewContext(resources, desk.live());
+        ViewContext views = new ViewContext(resources, executor.live());
         var items =
                 resources.list(Type.DOMAIN).stream()
                         .filter(domain -> domain.spec().cluster().equals(cluster))
                         .sorted(Comparator.comparing(Resource::name))
                         .map(views::of)
                         .toList();
-        return reading.mark(Response.json(new ResourceList<>(items, resources.view().revision())));
+        return result.mark(ApiResponse.json(new ResourceList<>(items, resources.view().revision())));
     }
 
-    private Response add(Call call) {
+    private ApiResponse add(ApiCall call) {
         var body = call.body(AddDomainRequest.class);
         String name = body.name().toLowerCase(Locale.ROOT);
         DnsName.check("name", name);
         String id = ids.id();
-        Optional<DomainSpec.Certificate> brought = brought(body, name, id);
+        Optional<DomainSpec.Certificate> brought = suppliedCertificate(body, name, id);
         AcmeSettings acme =
                 new AcmeSettings(
                         body.directory().orElse(AcmeSettings.LETS_ENCRYPT),
@@ -125,7 +125,7 @@ public final class DomainEndpoints {
                 agreed ? "both" : "neither");
         DomainSpec domain =
                 new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);
-        return desk.make(
+        return executor.create(
                 call,
                 new AddDomain(
                         id,
@@ -133,11 +133,11 @@ public final class DomainEndpoints {
                         domain,
                         Optional.of(domain)
                                 .filter(_ -> agreed)
-                                .map(_ -> DomainJob.account(seals))));
+                                .map(_ -> DomainCertificateJob.account(seals))));
     }
 
     /** Validates a user-supplied certificate before any load balancer receives it. */
-    private Optional<DomainSpec.Certificate> brought(
+    private Optional<DomainSpec.Certificate> suppliedCertificate(
             AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();
         Optional<String> key = body.key();

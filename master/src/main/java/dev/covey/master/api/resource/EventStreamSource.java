@@ -1,6 +1,6 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.model.Kind;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,5 +24,5 @@ public interface EventStreamSource {
             BooleanSupplier allowed) {}
 
     /** Returns a response that streams until the client disconnects or loses access. */
-    Response open(Options options);
+    ApiResponse open(Options options);
 }

@@ -1,22 +1,22 @@
 package dev.covey.master.api.resource;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.MergePatch;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Refusals;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.HttpErrors;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.ClusterView;
 import dev.covey.master.api.shape.OperationView;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.master.command.fleet.ChangeCluster;
 import dev.covey.master.command.fleet.UnlinkCluster;
-import dev.covey.master.command.instances.ElasticForm;
+import dev.covey.master.command.instances.ElasticClusterInput;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
@@ -35,46 +35,46 @@ public final class FleetEndpoints {
     private static final String ALL = "/v1/clusters";
     private static final String ONE = ALL + "/{name}/{id}";
 
-    private final Desk desk;
-    private final Linking linking;
-    private final Connecting connecting;
-    private final ElasticClusters elastic;
+    private final CommandExecutor executor;
+    private final ClusterLinkHandler handler;
+    private final SshConnectHandler connectHandler;
+    private final ElasticClusterHandler elastic;
 
     /** Creates the endpoints. */
     public FleetEndpoints(
-            Desk desk, Linking linking, Connecting connecting, ElasticClusters elastic) {
-        this.desk = desk;
-        this.linking = linking;
-        this.connecting = connecting;
+            CommandExecutor executor, ClusterLinkHandler handler, SshConnectHandler connectHandler, ElasticClusterHandler elastic) {
+        this.executor = executor;
+        this.handler = handler;
+        this.connectHandler = connectHandler;
         this.elastic = elastic;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Creates an elastic cluster (image), links an existing cluster"
                                         + " (link), or creates a cluster on a server over SSH"
                                         + " (server).",
-                                Doc.Payload.of(CreateClusterRequest.class),
+                                EndpointDoc.Payload.of(CreateClusterRequest.class),
                                 202,
-                                Doc.Payload.of(OperationView.class)),
+                                EndpointDoc.Payload.of(OperationView.class)),
                         this::add),
-                Endpoint.live(
+                ApiEndpoint.live(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a cluster.", ClusterView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a cluster.", ClusterView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Updates an elastic cluster, or the name and labels of a linked"
                                     + " one. Returns 202 and an operation if the change starts a"
@@ -82,22 +82,22 @@ public final class FleetEndpoints {
                                 UpdateClusterRequest.class,
                                 ClusterView.class),
                         this::change),
-                Endpoint.asks(
+                ApiEndpoint.queries(
                         ONE + ":simulate",
-                        Access.VIEWER,
-                        new Doc(
+                        AccessLevel.VIEWER,
+                        new EndpointDoc(
                                 TAG,
                                 "Simulates autoscaling of an elastic cluster under a given load,"
                                         + " optionally with different settings.",
-                                Doc.Payload.of(ElasticClusters.SimulateScalingRequest.class),
+                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
                                 200,
-                                Doc.Payload.of(ElasticClusters.SimulationView.class)),
+                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
                         this::simulate),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(
                                 TAG,
                                 "Deletes an elastic cluster and its instances, or unlinks a linked"
                                     + " cluster. An unlinked cluster keeps running and stays listed"
@@ -105,26 +105,26 @@ public final class FleetEndpoints {
                         this::delete));
     }
 
-    private Response add(Call call) {
+    private ApiResponse add(ApiCall call) {
         ObjectNode body = call.request().json();
         if (body.has("image")) {
             return elastic.create(call);
         }
 
-        return body.has("server") ? connecting.found(call) : linking.link(call);
+        return body.has("server") ? connectHandler.bootstrapCluster(call) : handler.link(call);
     }
 
-    private Response get(Call call) {
+    private ApiResponse get(ApiCall call) {
         String id = id(call);
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().require(Type.CLUSTER, id));
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().require(Type.CLUSTER, id));
     }
 
-    private boolean isElastic(Call call) {
-        return desk.reader().local().require(Type.CLUSTER, id(call)).spec().elastic().isPresent();
+    private boolean isElastic(ApiCall call) {
+        return executor.reader().local().require(Type.CLUSTER, id(call)).spec().elastic().isPresent();
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         if (isElastic(call)) {
             return elastic.change(call, id(call));
         }
@@ -137,27 +137,27 @@ public final class FleetEndpoints {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        new Labels(body.labels()));
-        return desk.change(call, change);
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
     }
 
-    private Response delete(Call call) {
+    private ApiResponse delete(ApiCall call) {
         if (isElastic(call)) {
-            return elastic.delete(call, desk.reader().local().require(Type.CLUSTER, id(call)));
+            return elastic.delete(call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
         boolean forget = call.request().target().flag("forget");
         if (call.request().target().flag("plan")) {
-            return Response.json(plan(desk.reader().local().require(Type.CLUSTER, id(call)), forget));
+            return ApiResponse.json(plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
         }
-        return desk.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
+        return executor.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
     }
 
-    private Response simulate(Call call) {
+    private ApiResponse simulate(ApiCall call) {
         if (!isElastic(call)) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "not_elastic", "Expected an elastic cluster, but this cluster is not elastic.");
         }
-        return elastic.simulate(call, desk.reader().local().require(Type.CLUSTER, id(call)));
+        return elastic.simulate(call, executor.reader().local().require(Type.CLUSTER, id(call)));
     }
 
     private static ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {
@@ -185,9 +185,9 @@ public final class FleetEndpoints {
     }
 
     /** Returns the cluster id from the path. Paths under the {@code self} alias have none. */
-    private static String id(Call call) {
+    private static String id(ApiCall call) {
         if (call.variable("name").equals("self")) {
-            throw Refusals.noSuchPath();
+            throw HttpErrors.noSuchPath();
         }
         return call.variable("id");
     }
@@ -199,14 +199,14 @@ public final class FleetEndpoints {
     /** Documents the three ways to add a cluster: with an image, a server or a link. */
     @MergePatch
     record CreateClusterRequest(
-            @JsonUnwrapped ElasticClusters.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticForm settings,
-            @JsonUnwrapped Connecting.ConnectClusterRequest connect,
-            @JsonUnwrapped Linking.LinkClusterRequest linked) {}
+            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticClusterInput settings,
+            @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
+            @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
 
     /** Documents the fields that can change on any kind of cluster. */
     record UpdateClusterRequest(
-            @JsonUnwrapped ElasticClusters.ElasticIdentityRequest elastic,
-            @JsonUnwrapped ElasticForm settings,
+            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticClusterInput settings,
             @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

@@ -1,21 +1,21 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.auth.Forwarded;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Refusals;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.http.Target;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.auth.ForwardedHeaders;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.HttpErrors;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.http.RequestTarget;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.ImageView;
 import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.instances.CompleteImage;
-import dev.covey.master.command.instances.CreatePart;
+import dev.covey.master.command.instances.CreateInstanceDependency;
 import dev.covey.master.command.instances.DeleteUnused;
 import dev.covey.master.command.instances.StartPull;
 import dev.covey.model.ImageSpec;
@@ -44,10 +44,10 @@ public final class ImageEndpoints {
     private static final String ALL = SELF + "/images";
     private static final String ONE = ALL + "/{image}";
 
-    private final Desk desk;
-    private final Lists lists;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
     private final BlobStore blobs;
-    private final Provisioner passwords;
+    private final ServerProvisioner passwords;
     private final IdGenerator ids;
 
     /**
@@ -56,8 +56,8 @@ public final class ImageEndpoints {
      * @param blobs image contents on this master
      * @param passwords holds registry passwords
      */
-    public ImageEndpoints(Desk desk, Lists lists, BlobStore blobs, Provisioner passwords, IdGenerator ids) {
-        this.desk = desk;
+    public ImageEndpoints(CommandExecutor executor, ListHandler lists, BlobStore blobs, ServerProvisioner passwords, IdGenerator ids) {
+        this.executor = executor;
         this.lists = lists;
         this.blobs = blobs;
         this.passwords = passwords;
@@ -65,88 +65,88 @@ public final class ImageEndpoints {
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists images, by name.", ImageView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists images, by name.", ImageView.class),
                         call -> lists.of(call, Kind.IMAGE)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Creates an image. Upload its content separately.",
                                 CreateImageRequest.class,
                                 ImageView.class),
                         this::create),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL + ":pull",
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Pulls an image from a registry, using a worker.",
-                                Doc.Payload.of(PullImageRequest.class),
+                                EndpointDoc.Payload.of(PullImageRequest.class),
                                 202,
-                                Doc.Payload.of(OperationView.class)),
+                                EndpointDoc.Payload.of(OperationView.class)),
                         this::pull),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns an image.", ImageView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns an image.", ImageView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PUT,
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
                         ONE + "/content",
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Uploads up to 256 KiB of content at byte ?offset. An empty body"
                                         + " returns the upload's progress.",
-                                Doc.Payload.of(BYTES),
+                                EndpointDoc.Payload.of(BYTES),
                                 200,
-                                Doc.Payload.of(ImageProgressView.class)),
-                        this::take),
-                Endpoint.writes(
-                        Method.DELETE,
+                                EndpointDoc.Payload.of(ImageProgressView.class)),
+                        this::upload),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Deletes an image that no instance uses."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new DeleteUnused<>(
                                                 Type.IMAGE,
                                                 InstanceSpec::image,
                                                 call.variable("image"),
                                                 call.ifMatch()))),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/v1/image-contents/{digest}",
-                        Access.PUBLIC,
-                        Doc.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Downloads up to 4 MiB of image content from ?offset. For nodes"
                                         + " only.",
                                 BYTES),
-                        this::give));
+                        this::download));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.IMAGE, call.variable("image")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.IMAGE, call.variable("image")));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateImageRequest.class);
         String name = body.name();
         ImageSpec image = new ImageSpec(body.digest(), body.bytes(), body.layout(), false);
-        return desk.make(call, new CreatePart(name, image));
+        return executor.create(call, new CreateInstanceDependency(name, image));
     }
 
-    private Response pull(Call call) {
+    private ApiResponse pull(ApiCall call) {
         var body = call.body(PullImageRequest.class);
         StartPull start =
                 new StartPull(
@@ -157,22 +157,22 @@ public final class ImageEndpoints {
                         body.node().orElse(""));
         Optional<String> password = body.password();
         if (start.user().isEmpty() != password.isEmpty()) {
-            throw Refusals.malformed(
+            throw HttpErrors.malformed(
                     "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
         }
         password.ifPresent(each -> passwords.remember(start.id(), each));
-        return desk.accept(call, start);
+        return executor.accept(call, start);
     }
 
-    private Response take(Call call) {
-        var image = desk.reader().local().find(Type.IMAGE, call.variable("image"));
+    private ApiResponse upload(ApiCall call) {
+        var image = executor.reader().local().find(Type.IMAGE, call.variable("image"));
         ImageSpec spec = image.spec();
         byte[] content = call.request().body();
         long arrived = append(spec, offset(call.request().target()), content);
         if (arrived == spec.bytes() && !spec.whole()) {
-            var _ = desk.done(call, new CompleteImage(image.id()));
+            var _ = executor.execute(call, new CompleteImage(image.id()));
         }
-        return Response.json(new ImageProgressView(arrived));
+        return ApiResponse.json(new ImageProgressView(arrived));
     }
 
     private long append(ImageSpec image, long offset, byte[] content) {
@@ -190,21 +190,21 @@ public final class ImageEndpoints {
     }
 
     /** Serves image content to nodes only, because images may contain secrets. */
-    private Response give(Call call) {
+    private ApiResponse download(ApiCall call) {
         boolean member =
-                Forwarded.node(call.request(), desk.reader().local()).isPresent()
-                        && !Forwarded.is(call.request());
+                ForwardedHeaders.node(call.request(), executor.reader().local()).isPresent()
+                        && !ForwardedHeaders.is(call.request());
         Path file =
                 Optional.of(call.variable("digest"))
                         .filter(digest -> member && digest.matches("[0-9a-f]{64}"))
                         .flatMap(blobs::find)
-                        .orElseThrow(Refusals::noSuchPath);
+                        .orElseThrow(HttpErrors::noSuchPath);
         try (FileChannel from = FileChannel.open(file)) {
             long offset = offset(call.request().target());
             long left = Math.max(0, from.size() - offset);
             ByteBuffer part = ByteBuffer.allocate((int) Math.min(LARGEST_PART, left));
             while (part.hasRemaining() && from.read(part, offset + part.position()) >= 0) {}
-            return Response.of(200, BYTES, part.array());
+            return ApiResponse.of(200, BYTES, part.array());
         } catch (IOException e) {
             throw new ProblemException(
                     new Problem.Failed(
@@ -214,10 +214,10 @@ public final class ImageEndpoints {
         }
     }
 
-    private static long offset(Target target) {
+    private static long offset(RequestTarget target) {
         String text = target.parameter("offset").orElse("0");
         if (!text.matches("[0-9]{1,15}")) {
-            throw Refusals.malformed("malformed_offset", "Expected 'offset' to be a number.");
+            throw HttpErrors.malformed("malformed_offset", "Expected 'offset' to be a number.");
         }
         return Long.parseLong(text);
     }

@@ -1,21 +1,21 @@
 package dev.covey.master.api.resource;
 
 import dev.covey.model.HostPort;
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.InboundView;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.vpn.ChangeInbound;
 import dev.covey.master.command.vpn.CreateInbound;
 import dev.covey.master.command.vpn.DeleteInbound;
@@ -35,15 +35,15 @@ public final class InboundEndpoints {
     private static final String ALL = SELF + "/inbounds";
     private static final String ONE = ALL + "/{inbound}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Seals seals;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final StoreSealer seals;
     private final IdGenerator ids;
     private final SiteProbe probe;
 
     /** Creates the endpoints. The probe checks masquerade sites when they are set. */
-    public InboundEndpoints(Desk desk, Lists lists, Seals seals, IdGenerator ids, SiteProbe probe) {
-        this.desk = desk;
+    public InboundEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, IdGenerator ids, SiteProbe probe) {
+        this.executor = executor;
         this.lists = lists;
         this.seals = seals;
         this.ids = ids;
@@ -51,95 +51,95 @@ public final class InboundEndpoints {
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists inbounds, by name.", InboundView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists inbounds, by name.", InboundView.class),
                         call -> lists.of(call, Kind.INBOUND)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Creates an inbound on a worker.",
                                 CreateInboundRequest.class,
                                 InboundView.class),
                         this::create),
-                Endpoint.live(
+                ApiEndpoint.live(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns an inbound.", InboundView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns an inbound.", InboundView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Updates an inbound.",
                                 UpdateInboundRequest.class,
                                 InboundView.class),
                         this::change),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Deletes an inbound."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes an inbound."),
                         this::delete));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.INBOUND, call.variable("inbound")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.INBOUND, call.variable("inbound")));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateInboundRequest.class);
         InboundInput input = body.settings().input();
         checkSite(call, input.masquerade());
-        return desk.make(
+        return executor.create(
                 call, new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         InboundInput input = call.body(UpdateInboundRequest.class).input();
         checkSite(call, input.masquerade());
-        return desk.change(
+        return executor.change(
                 call, new ChangeInbound(call.variable("inbound"), call.ifMatch(), input));
     }
 
-    private Response delete(Call call) {
+    private ApiResponse delete(ApiCall call) {
         String inbound = call.variable("inbound");
         if (!call.request().target().flag("plan")) {
-            return desk.finish(call, new DeleteInbound(inbound, call.ifMatch()));
+            return executor.finish(call, new DeleteInbound(inbound, call.ifMatch()));
         }
-        Reading reading = desk.reading(call);
-        return reading.mark(
-                Response.json(
-                        new Plans(reading.resources(), desk.live())
-                                .inbound(reading.resources().find(Type.INBOUND, inbound))));
+        ReadResult result = executor.reading(call);
+        return result.mark(
+                ApiResponse.json(
+                        new DeletionPlanner(result.resources(), executor.live())
+                                .inbound(result.resources().find(Type.INBOUND, inbound))));
     }
 
     /** Checks that the masquerade site is reachable and supports TLS 1.3. */
-    private void checkSite(Call call, Optional<String> masquerade) {
+    private void checkSite(ApiCall call, Optional<String> masquerade) {
         if (masquerade.isEmpty() || call.request().target().flag("force")) {
             return;
         }
         String site = masquerade.get();
         SiteProbe.Finding finding =
-                probe.look(HostPort.parse("masquerade", site, 443));
+                probe.probe(HostPort.parse("masquerade", site, 443));
         switch (finding) {
             case GOOD -> {}
             case NO_TLS_1_3 ->
-                    throw Expect.conflict(
+                    throw CommandPreconditions.conflict(
                             "masquerade_no_tls13",
                             "Expected site '%s' to speak TLS 1.3, but it does not.".formatted(site)
                                     + " Choose another site, or use force.");
             case UNREACHABLE ->
-                    throw Expect.conflict(
+                    throw CommandPreconditions.conflict(
                             "masquerade_unreachable",
                             "Expected site '%s' to be reachable from this master, but it is not."
                                             .formatted(site)
@@ -169,7 +169,7 @@ public final class InboundEndpoints {
                     route,
                     blockTorrents,
                     allowedNetworks,
-                    new Labels(labels));
+                    new LabelPatch(labels));
         }
     }
 

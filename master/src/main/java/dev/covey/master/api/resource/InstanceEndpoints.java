@@ -1,24 +1,24 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
+import dev.covey.master.api.http.RequestMethod;
 import dev.covey.master.api.http.ResourceList;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.InstanceView;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.instances.ChangeInstance;
 import dev.covey.master.command.instances.CreateInstance;
 import dev.covey.master.command.instances.DeleteInstance;
-import dev.covey.master.command.instances.Given;
+import dev.covey.master.command.instances.InstanceAccessInput;
 import dev.covey.master.rows.InstanceFailure;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.InstanceClass;
@@ -38,82 +38,82 @@ public final class InstanceEndpoints {
     private static final String ALL = SELF + "/instances";
     private static final String ONE = ALL + "/{instance}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Seals seals;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final StoreSealer seals;
 
     /** Creates the endpoints. */
-    public InstanceEndpoints(Desk desk, Lists lists, Seals seals) {
-        this.desk = desk;
+    public InstanceEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals) {
+        this.executor = executor;
         this.lists = lists;
         this.seals = seals;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists instances, by name.", InstanceView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists instances, by name.", InstanceView.class),
                         call -> lists.of(call, Kind.INSTANCE)),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         SELF + "/instance-failures",
-                        Access.VIEWER,
-                        Doc.lists(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
                                 TAG,
                                 "Lists instances that failed within a day, newest first.",
                                 InstanceFailure.class),
                         this::failures),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Creates an instance.",
                                 CreateInstanceRequest.class,
                                 InstanceView.class),
                         this::create),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns an instance.", InstanceView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns an instance.", InstanceView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Starts, stops or renames an instance.",
                                 UpdateInstanceRequest.class,
                                 InstanceView.class),
                         this::change),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Deletes an instance and its disk."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes an instance and its disk."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new DeleteInstance(
                                                 call.variable("instance"), call.ifMatch()))));
     }
 
-    private Response failures(Call call) {
-        StoreView view = desk.reading(call).resources().view();
-        return Response.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
+    private ApiResponse failures(ApiCall call) {
+        StoreView view = executor.reading(call).resources().view();
+        return ApiResponse.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(
-                reading, reading.resources().find(Type.INSTANCE, call.variable("instance")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(
+                result, result.resources().find(Type.INSTANCE, call.variable("instance")));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateInstanceRequest.class);
         CreateInstance create =
                 new CreateInstance(
@@ -133,13 +133,13 @@ public final class InstanceEndpoints {
                                 body.together().orElse(""),
                                 body.prefer().orElse("")),
                         body.instanceClass().orElse(InstanceClass.KEEP),
-                        new Given(
+                        new InstanceAccessInput(
                                 body.backendNetwork().orElse(""),
                                 body.keypair().orElse(""),
                                 privileges(body)),
                         body.userData().orElse(""),
                         seals);
-        return desk.make(call, create);
+        return executor.create(call, create);
     }
 
     private static ContainerPrivileges privileges(CreateInstanceRequest body) {
@@ -153,7 +153,7 @@ public final class InstanceEndpoints {
         return port;
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateInstanceRequest.class);
         ChangeInstance change =
                 new ChangeInstance(
@@ -161,8 +161,8 @@ public final class InstanceEndpoints {
                         call.ifMatch(),
                         body.name(),
                         body.running(),
-                        new Labels(body.labels()));
-        return desk.change(call, change);
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
     }
 
     /** The port mapping in a request. */

@@ -1,20 +1,20 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.dialback.Aim;
-import dev.covey.master.api.dialback.DialBack;
-import dev.covey.master.api.dialback.Reached;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.command.Done;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.api.dialback.DialBackTarget;
+import dev.covey.master.api.dialback.DialBackProber;
+import dev.covey.master.api.dialback.DialBackResult;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.command.CommandResult;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.command.fleet.JoinNode;
-import dev.covey.master.command.fleet.Joiner;
-import dev.covey.master.command.fleet.Versions;
+import dev.covey.master.command.fleet.JoinCandidate;
+import dev.covey.master.command.fleet.VersionSkewPolicy;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -40,97 +40,97 @@ import java.util.Optional;
 public final class JoinEndpoint {
 
     private static final String TAG = "join";
-    private static final Duration MOST_CLOCK_OFFSET = Duration.ofMinutes(10);
+    private static final Duration MAX_CLOCK_OFFSET = Duration.ofMinutes(10);
 
-    private final Desk desk;
-    private final Enrolment enrolment;
-    private final DialBack dialBack;
+    private final CommandExecutor executor;
+    private final NodeCredentialIssuer issuer;
+    private final DialBackProber dialBack;
     private final InstantSource time;
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
     public JoinEndpoint(
-            Desk desk, Enrolment enrolment, DialBack dialBack, InstantSource time, IdGenerator ids) {
-        this.desk = desk;
-        this.enrolment = enrolment;
+            CommandExecutor executor, NodeCredentialIssuer issuer, DialBackProber dialBack, InstantSource time, IdGenerator ids) {
+        this.executor = executor;
+        this.issuer = issuer;
         this.dialBack = dialBack;
         this.time = time;
         this.ids = ids;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         "/v1/join",
-                        Access.PUBLIC,
-                        Doc.takes(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Joins a machine to the cluster with a join string.",
-                                JoinWish.JoinClusterRequest.class,
-                                Enrolment.JoinedView.class),
+                                ParsedJoinRequest.JoinClusterRequest.class,
+                                NodeCredentialIssuer.JoinedView.class),
                         this::join),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         "/v1/join:check",
-                        Access.PUBLIC,
-                        Doc.takes(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Reports what would prevent a join, without joining.",
-                                JoinWish.JoinClusterRequest.class,
+                                ParsedJoinRequest.JoinClusterRequest.class,
                                 JoinCheckView.class),
                         this::check),
-                Endpoint.asks(
+                ApiEndpoint.queries(
                         "/v1/join:dial",
-                        Access.PUBLIC,
-                        Doc.takes(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Checks that this master can reach the ports of a joining master or"
                                         + " witness.",
-                                JoinWish.JoinClusterRequest.class,
+                                ParsedJoinRequest.JoinClusterRequest.class,
                                 JoinDialledView.class),
                         this::dial));
     }
 
-    private JoinWish wish(Call call) {
-        return JoinWish.of(call, desk.reader().local(), ids);
+    private ParsedJoinRequest wish(ApiCall call) {
+        return ParsedJoinRequest.of(call, executor.reader().local(), ids);
     }
 
-    private Response check(Call call) {
-        JoinWish wish = wish(call);
-        var answer = desk.ask(call, wish.actor(), moment -> rehearsal(wish, moment));
-        return Response.json(answer);
+    private ApiResponse check(ApiCall call) {
+        ParsedJoinRequest wish = wish(call);
+        var answer = executor.dryRun(call, wish.actor(), context -> preflight(wish, context));
+        return ApiResponse.json(answer);
     }
 
-    private Response join(Call call) {
-        JoinWish wish = wish(call);
+    private ApiResponse join(ApiCall call) {
+        ParsedJoinRequest wish = wish(call);
         clockFault(wish).ifPresent(JoinEndpoint::refuse);
-        JoinNode.Waiting waiting =
-                desk.ask(
+        JoinNode.ApprovalState state =
+                executor.dryRun(
                         call,
                         wish.actor(),
-                        moment -> {
-                            JoinNode.Waiting found = wish.join().waiting(moment);
-                            Versions.fault(wish.version(), moment.resources())
+                        context -> {
+                            JoinNode.ApprovalState found = wish.join().waiting(context);
+                            VersionSkewPolicy.fault(wish.version(), context.resources())
                                     .ifPresent(JoinEndpoint::refuse);
                             return found;
                         });
-        if (waiting.required()) {
-            if (waiting.request().isEmpty()) {
-                var _ = desk.done(call, wish.actor(), wish.asking());
+        if (state.required()) {
+            if (state.request().isEmpty()) {
+                var _ = executor.execute(call, wish.actor(), wish.asking());
             }
-            throw Expect.conflict("approval_awaited", JoinNode.AWAITED);
+            throw CommandPreconditions.conflict("approval_awaited", JoinNode.AWAITED);
         }
-        Done done = desk.done(call, wish.actor(), wish.join());
-        Resources resources = desk.reader().local();
-        var node = resources.require(Type.NODE, done.key().id());
+        CommandResult result = executor.execute(call, wish.actor(), wish.join());
+        Resources resources = executor.reader().local();
+        var node = resources.require(Type.NODE, result.key().id());
         if (!node.spec().keyPin().equals(wish.join().joiner().keyPin())) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "already_done", "This request id was already used to join another machine.");
         }
-        var answer = enrolment.papers(resources, node, wish.signing());
-        return Desk.written(Response.json(answer), call, done);
+        var answer = issuer.issue(resources, node, wish.signing());
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(answer), call, result);
     }
 
     private static void refuse(Problem problem) {
@@ -138,8 +138,8 @@ public final class JoinEndpoint {
     }
 
     /** Dials only machines with a valid join string, and only on the ports they will serve. */
-    private Response dial(Call call) {
-        JoinWish wish = wish(call);
+    private ApiResponse dial(ApiCall call) {
+        ParsedJoinRequest wish = wish(call);
         var proof =
                 wish.proof()
                         .orElseThrow(
@@ -147,19 +147,19 @@ public final class JoinEndpoint {
                                         new ProblemException(
                                                 new Problem.Invalid("nonce", "given", "missing")));
         var _ =
-                desk.ask(
+                executor.dryRun(
                         call,
                         wish.actor(),
-                        moment -> {
-                            wish.join().checkInvited(moment);
+                        context -> {
+                            wish.join().checkInvited(context);
                             return true;
                         });
-        Joiner joiner = wish.join().joiner();
-        List<Aim> aims = Aim.at(joiner.roles(), joiner.links(), joiner.ports());
+        JoinCandidate candidate = wish.join().joiner();
+        List<DialBackTarget> aims = DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
         List<DialResult> results = new ArrayList<>();
         for (var found :
                 dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)) {
-            Aim target = found.aim();
+            DialBackTarget target = found.aim();
             results.add(
                     new DialResult(
                             target.link().number(),
@@ -168,38 +168,38 @@ public final class JoinEndpoint {
                             target.port(),
                             found.reached()));
         }
-        return Response.json(new JoinDialledView(results));
+        return ApiResponse.json(new JoinDialledView(results));
     }
 
     /**
      * Returns every obstacle to the join and, for authorized callers, the masters' addresses to
      * probe.
      */
-    private JoinCheckView rehearsal(JoinWish wish, Moment moment) {
-        List<Problem> faults = wish.join().faults(moment);
-        boolean stranger = faults.stream().anyMatch(JoinEndpoint::ofStranger);
+    private JoinCheckView preflight(ParsedJoinRequest wish, CommandContext context) {
+        List<Problem> faults = wish.join().faults(context);
+        boolean stranger = faults.stream().anyMatch(JoinEndpoint::isAuthFailure);
         clockFault(wish).ifPresent(faults::add);
         List<MemberAddress> masters = new ArrayList<>();
         if (!stranger) {
-            Versions.fault(wish.version(), moment.resources()).ifPresent(faults::add);
-            moment.resources().list(Type.NODE).stream()
+            VersionSkewPolicy.fault(wish.version(), context.resources()).ifPresent(faults::add);
+            context.resources().list(Type.NODE).stream()
                     .filter(node -> isDialled(node.spec(), wish))
                     .forEach(node -> masters.add(master(node)));
         }
         return new JoinCheckView(
                 faults.stream().map(each -> new Fault(each.code(), each.message())).toList(),
                 masters,
-                !stranger && awaits(wish, moment));
+                !stranger && awaits(wish, context));
     }
 
     /** Every node dials the masters; future voters also dial witnesses. */
-    private static boolean isDialled(NodeSpec node, JoinWish wish) {
+    private static boolean isDialled(NodeSpec node, ParsedJoinRequest wish) {
         boolean votes = wish.join().joiner().roles().stream().anyMatch(NodeRole::mayVote);
         return node.master() || (votes && node.witness());
     }
 
-    private static boolean awaits(JoinWish wish, Moment moment) {
-        return wish.join().waiting(moment).required();
+    private static boolean awaits(ParsedJoinRequest wish, CommandContext context) {
+        return wish.join().waiting(context).required();
     }
 
     private static MemberAddress master(Resource<NodeSpec, NodeStatus> node) {
@@ -217,14 +217,14 @@ public final class JoinEndpoint {
         return status.state() == NodeStatus.State.LOST;
     }
 
-    private static boolean ofStranger(Problem fault) {
+    private static boolean isAuthFailure(Problem fault) {
         return fault instanceof Problem.Unauthenticated || fault instanceof Problem.Forbidden;
     }
 
-    private Optional<Problem> clockFault(JoinWish wish) {
+    private Optional<Problem> clockFault(ParsedJoinRequest wish) {
         Instant now = time.instant();
         Duration offset = Duration.ofMillis(Math.abs(wish.clockMillis() - now.toEpochMilli()));
-        return offset.compareTo(MOST_CLOCK_OFFSET) <= 0
+        return offset.compareTo(MAX_CLOCK_OFFSET) <= 0
                 ? Optional.empty()
                 : Optional.of(
                         new Problem.Conflict(
@@ -254,5 +254,5 @@ public final class JoinEndpoint {
     record JoinDialledView(List<DialResult> results) {}
 
     /** The result for one port. */
-    record DialResult(int link, String address, String use, int port, Reached reached) {}
+    record DialResult(int link, String address, String use, int port, DialBackResult reached) {}
 }

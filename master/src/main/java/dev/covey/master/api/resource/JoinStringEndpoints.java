@@ -1,18 +1,18 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.master.api.shape.JoinStringView;
-import dev.covey.master.command.Done;
-import dev.covey.master.command.Expect;
+import dev.covey.master.command.CommandResult;
+import dev.covey.master.command.CommandPreconditions;
 import dev.covey.master.command.access.CreateJoinString;
 import dev.covey.master.command.access.DeleteJoinString;
 import dev.covey.master.command.fleet.DecideJoin;
@@ -31,87 +31,87 @@ public final class JoinStringEndpoints {
     private static final String ALL = SELF + "/join-strings";
     private static final long HOUR = 3600;
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Invitations invitations;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final JoinCommandFormatter formatter;
 
     /** Creates the endpoints. */
-    public JoinStringEndpoints(Desk desk, Lists lists, Invitations invitations) {
-        this.desk = desk;
+    public JoinStringEndpoints(CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
+        this.executor = executor;
         this.lists = lists;
-        this.invitations = invitations;
+        this.formatter = formatter;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
                                 TAG, "Lists join strings, without secrets.", JoinStringView.class),
                         call -> lists.of(call, Kind.JOIN_STRING)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Creates a join string. It is shown only once.",
                                 CreateJoinStringRequest.class,
                                 JoinStringWithSecretView.class),
                         this::create),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ALL + "/{joinString}",
-                        Access.ADMIN,
-                        Doc.does(TAG, "Revokes a join string."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Revokes a join string."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call, new DeleteJoinString(call.variable("joinString")))),
                 decides(":approve", "Approves a pending join request.", true),
                 decides(":reject", "Rejects a pending join request.", false));
     }
 
-    private Endpoint decides(String verb, String summary, boolean approved) {
-        return Endpoint.writes(
-                Method.POST,
+    private ApiEndpoint decides(String verb, String summary, boolean approved) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
                 ALL + "/{joinString}" + verb,
-                Access.ADMIN,
-                Doc.takes(TAG, summary, DecideJoinRequest.class, JoinStringView.class),
+                AccessLevel.ADMIN,
+                EndpointDoc.takes(TAG, summary, DecideJoinRequest.class, JoinStringView.class),
                 call -> {
                     var body = call.body(DecideJoinRequest.class);
                     String request = body.request();
-                    return desk.change(
+                    return executor.change(
                             call, new DecideJoin(call.variable("joinString"), request, approved));
                 });
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateJoinStringRequest.class);
         CreateJoinString create =
                 new CreateJoinString(
-                        Servers.roles(body.role()),
+                        NodeInputParser.roles(body.role()),
                         Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
                         body.uses().orElse(1),
                         body.cidr().orElse(""),
                         body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
-        Done done = desk.done(call, create);
-        if (done.secret().isEmpty()) {
-            throw Expect.conflict(
+        CommandResult result = executor.execute(call, create);
+        if (result.secret().isEmpty()) {
+            throw CommandPreconditions.conflict(
                     "already_done",
                     "Expected a new request id, but this one already created a join string, and its"
                             + " secret is shown only once. Create another one.");
         }
-        Resources resources = desk.reader().local();
-        var string = resources.require(Type.JOIN_STRING, done.key().id());
-        String text = invitations.text(resources, string.id(), string.spec(), done.secret().get());
+        Resources resources = executor.reader().local();
+        var string = resources.require(Type.JOIN_STRING, result.key().id());
+        String text = formatter.text(resources, string.id(), string.spec(), result.secret().get());
         var view =
                 new JoinStringWithSecretView(
                         JoinStringView.of(string, string.spec()),
                         text,
-                        invitations.command(resources, text));
-        return Desk.written(Response.json(201, view), call, done);
+                        formatter.command(resources, text));
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, view), call, result);
     }
 
     /** The request to create one join string. */

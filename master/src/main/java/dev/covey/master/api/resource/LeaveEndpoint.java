@@ -1,14 +1,14 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.auth.Forwarded;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.command.Actor;
-import dev.covey.master.command.Done;
+import dev.covey.master.api.auth.ForwardedHeaders;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.command.CommandActor;
+import dev.covey.master.command.CommandResult;
 import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -26,30 +26,30 @@ import java.util.OptionalLong;
  */
 public final class LeaveEndpoint {
 
-    private final Desk desk;
-    private final Transfer transfer;
+    private final CommandExecutor executor;
+    private final LeadershipTransferHandler transfer;
 
     /** Creates the endpoints. */
-    public LeaveEndpoint(Desk desk, Transfer transfer) {
-        this.desk = desk;
+    public LeaveEndpoint(CommandExecutor executor, LeadershipTransferHandler transfer) {
+        this.executor = executor;
         this.transfer = transfer;
     }
 
     /** Returns the endpoint. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         "/v1/leave",
-                        Access.PUBLIC,
-                        Doc.does(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.noContent(
                                 "join",
                                 "Removes the calling node, identified by its client certificate."),
                         this::leave));
     }
 
-    private Response leave(Call call) {
-        if (Forwarded.is(call.request())) {
+    private ApiResponse leave(ApiCall call) {
+        if (ForwardedHeaders.is(call.request())) {
             throw new ProblemException(
                     new Problem.Unavailable(
                             "Expected this master to be active, but another one is. Send the"
@@ -57,12 +57,12 @@ public final class LeaveEndpoint {
                             Duration.ofSeconds(1)));
         }
         Resource<NodeSpec, NodeStatus> node =
-                Forwarded.node(call.request(), desk.reader().local())
+                ForwardedHeaders.node(call.request(), executor.reader().local())
                         .orElseThrow(LeaveEndpoint::stranger);
-        transfer.mayGo(node.id(), call.request().target().flag("force"));
-        Actor actor = new Actor("node:" + node.name(), AccessRole.ADMIN);
-        Done done = desk.done(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
-        return Desk.written(Response.empty(), call, done);
+        transfer.checkRemovable(node.id(), call.request().target().flag("force"));
+        CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
+        CommandResult result = executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
+        return CommandExecutor.withWriteHeaders(ApiResponse.empty(), call, result);
     }
 
     private static ProblemException stranger() {

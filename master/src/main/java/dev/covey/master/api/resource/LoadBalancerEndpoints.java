@@ -1,13 +1,13 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.LoadBalancerView;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -22,33 +22,33 @@ public final class LoadBalancerEndpoints {
     private static final String TAG = "instances";
     private static final String ALL = SELF + "/loadbalancers";
 
-    private final Desk desk;
-    private final Lists lists;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
 
     /** Creates the endpoints. */
-    public LoadBalancerEndpoints(Desk desk, Lists lists) {
-        this.desk = desk;
+    public LoadBalancerEndpoints(CommandExecutor executor, ListHandler lists) {
+        this.executor = executor;
         this.lists = lists;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists load balancers.", LoadBalancerView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists load balancers.", LoadBalancerView.class),
                         call -> lists.of(call, Kind.LOAD_BALANCER)),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL + "/{balancer}",
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a load balancer.", LoadBalancerView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a load balancer.", LoadBalancerView.class),
                         this::get));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(
-                reading, reading.resources().require(Type.LOAD_BALANCER, call.variable("balancer")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(
+                result, result.resources().require(Type.LOAD_BALANCER, call.variable("balancer")));
     }
 }

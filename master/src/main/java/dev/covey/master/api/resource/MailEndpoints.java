@@ -1,19 +1,19 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.command.Seals;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.fleet.MailInput;
 import dev.covey.master.command.fleet.SetMail;
-import dev.covey.master.mail.Letter;
-import dev.covey.master.mail.Post;
+import dev.covey.master.mail.EmailMessage;
+import dev.covey.master.mail.EmailSender;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings.Security;
@@ -34,59 +34,59 @@ public final class MailEndpoints {
     private static final String TAG = "clusters";
     private static final String MAIL = SELF + "/mail";
 
-    private final Desk desk;
-    private final Seals seals;
-    private final Post post;
+    private final CommandExecutor executor;
+    private final StoreSealer seals;
+    private final EmailSender sender;
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public MailEndpoints(Desk desk, Seals seals, Post post, InstantSource time) {
-        this.desk = desk;
+    public MailEndpoints(CommandExecutor executor, StoreSealer seals, EmailSender sender, InstantSource time) {
+        this.executor = executor;
         this.seals = seals;
-        this.post = post;
+        this.sender = sender;
         this.time = time;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.PUT,
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
                         MAIL,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Configures email for confirmation codes and alarms. An omitted"
                                         + " password is kept if the server and user are unchanged.",
                                 SetMailServerRequest.class,
                                 ClusterSpec.class),
-                        call -> desk.change(call, set(call, Optional.of(input(call))))),
-                Endpoint.writes(
-                        Method.DELETE,
+                        call -> executor.change(call, set(call, Optional.of(input(call))))),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         MAIL,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Disables email."),
-                        call -> desk.finish(call, set(call, Optional.empty()))),
-                Endpoint.writes(
-                        Method.POST,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Disables email."),
+                        call -> executor.finish(call, set(call, Optional.empty()))),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         MAIL + ":test",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Sends a test email and returns the mail server's response.",
                                 MailAnswerView.class),
                         this::test));
     }
 
-    private SetMail set(Call call, Optional<MailInput> input) {
+    private SetMail set(ApiCall call, Optional<MailInput> input) {
         return new SetMail(self().id(), call.ifMatch(), input, seals);
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
-        return desk.reader().local().needOwnCluster();
+        return executor.reader().local().needOwnCluster();
     }
 
-    private static MailInput input(Call call) {
+    private static MailInput input(ApiCall call) {
         var body = call.body(SetMailServerRequest.class);
         MailInput input =
                 new MailInput(
@@ -100,10 +100,10 @@ public final class MailEndpoints {
         return input;
     }
 
-    private Response test(Call call) {
+    private ApiResponse test(ApiCall call) {
         Resource<OwnClusterSpec, ClusterStatus> cluster = self();
-        Letter letter =
-                new Letter(
+        EmailMessage message =
+                new EmailMessage(
                         "test-" + call.requestId(),
                         time.instant(),
                         "Covey: test email from '%s'".formatted(cluster.name()),
@@ -111,8 +111,8 @@ public final class MailEndpoints {
                                 .formatted(cluster.name(), call.caller().actor().name()),
                         Optional.empty());
         try {
-            String answer = post.send(cluster, letter);
-            return Response.json(new MailAnswerView(answer));
+            String answer = sender.send(cluster, message);
+            return ApiResponse.json(new MailAnswerView(answer));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Unknown(call.requestId()));

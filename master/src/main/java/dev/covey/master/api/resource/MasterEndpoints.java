@@ -1,18 +1,18 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.Live;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.api.shape.LiveState;
 import dev.covey.master.api.shape.QuorumState;
-import dev.covey.master.rows.Recovery;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -29,7 +29,7 @@ import java.util.Optional;
 /** REST endpoint that reports the masters, their quorum and their fault tolerance. */
 public final class MasterEndpoints {
 
-    private final Desk desk;
+    private final CommandExecutor executor;
     private final InstantSource time;
 
     /**
@@ -37,36 +37,36 @@ public final class MasterEndpoints {
      *
      * @param time cluster time
      */
-    public MasterEndpoints(Desk desk, InstantSource time) {
-        this.desk = desk;
+    public MasterEndpoints(CommandExecutor executor, InstantSource time) {
+        this.executor = executor;
         this.time = time;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         SELF + "/masters",
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 "masters",
                                 "Returns the masters and the state of their quorum.",
                                 MastersView.class),
                         this::list));
     }
 
-    private Response list(Call call) {
-        Reading reading = desk.reading(call);
-        QuorumState quorum = new QuorumState(desk.live().quorum().view(), reading.confirmed());
-        return reading.mark(Response.json(document(reading, quorum)));
+    private ApiResponse list(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        QuorumState quorum = new QuorumState(executor.live().quorum().view(), result.confirmed());
+        return result.mark(ApiResponse.json(document(result, quorum)));
     }
 
     /** Shows the members and the quorum. Without quorum a master can only count its own vote. */
-    MastersView document(Reading reading, QuorumState quorum) {
-        Live live = desk.live();
+    MastersView document(ReadResult result, QuorumState quorum) {
+        LiveState live = executor.live();
         QuorumView view = quorum.view();
         long ownVote = view.member(view.self()).filter(QuorumMember::votes).stream().count();
-        FaultTolerance tolerance = view.tolerance(node -> zone(node, reading));
+        FaultTolerance tolerance = view.tolerance(node -> zone(node, result));
         Votes votes =
                 new Votes(
                         tolerance.votes().size(),
@@ -76,7 +76,7 @@ public final class MasterEndpoints {
                         quorum.ok(),
                         tolerance.fatalZones());
         return new MastersView(
-                view.members().stream().map(member -> item(member, quorum, reading)).toList(),
+                view.members().stream().map(member -> item(member, quorum, result)).toList(),
                 live.leadership()
                         .leadershipState()
                         .epoch()
@@ -86,45 +86,45 @@ public final class MasterEndpoints {
                 quorum.leader().orElse(""),
                 view.term(),
                 view.committed(),
-                reading.resources()
+                result.resources()
                         .ownCluster()
                         .map(cluster -> cluster.spec().electionTimeout().toMillis()),
                 view.changing(),
                 time.instant(),
                 votes,
-                reading.resources().view().revision(),
-                Recovery.all(reading.resources().view()).reversed().stream()
+                result.resources().view().revision(),
+                RecoveryRecord.all(result.resources().view()).reversed().stream()
                         .findFirst()
                         .map(MasterEndpoints::recovered));
     }
 
-    private static LastRecovery recovered(Recovery last) {
+    private static LastRecovery recovered(RecoveryRecord last) {
         return new LastRecovery(
                 last.incarnation(),
                 last.at(),
                 last.by(),
                 last.name(),
-                last.lost().stream().map(Recovery.Lost::name).toList());
+                last.lost().stream().map(RecoveryRecord.Lost::name).toList());
     }
 
-    private static Optional<Resource<NodeSpec, NodeStatus>> node(String id, Reading reading) {
-        return reading.resources().get(Type.NODE, id);
+    private static Optional<Resource<NodeSpec, NodeStatus>> node(String id, ReadResult result) {
+        return result.resources().get(Type.NODE, id);
     }
 
-    private static String zone(String node, Reading reading) {
-        return node(node, reading).map(n -> n.spec().zone()).orElse("");
+    private static String zone(String node, ReadResult result) {
+        return node(node, result).map(n -> n.spec().zone()).orElse("");
     }
 
-    private MasterStatus item(QuorumMember member, QuorumState quorum, Reading reading) {
+    private MasterStatus item(QuorumMember member, QuorumState quorum, ReadResult result) {
         String id = member.node();
 
-        boolean witness = node(id, reading).filter(n -> n.spec().witness()).isPresent();
-        boolean observer = node(id, reading).filter(n -> n.spec().observer()).isPresent();
+        boolean witness = node(id, result).filter(n -> n.spec().witness()).isPresent();
+        boolean observer = node(id, result).filter(n -> n.spec().observer()).isPresent();
         MemberState state = witness ? witnessState(member, quorum) : state(member, quorum);
         return new MasterStatus(
                 id,
-                node(id, reading).map(Resource::name).orElse(""),
-                zone(id, reading),
+                node(id, result).map(Resource::name).orElse(""),
+                zone(id, result),
                 observer && state == MemberState.LEARNER ? MemberState.OBSERVER : state,
                 member.votes(),
                 witness,
@@ -132,7 +132,7 @@ public final class MasterEndpoints {
                 member.peer().addresses().stream().map(Object::toString).toList(),
                 member.lag().orElse(0),
                 member.lastContact().map(Duration::toMillis).orElse(0L),
-                desk.live().telemetry().latest(id).flatMap(NodeFigures::clockAheadMillis));
+                executor.live().metrics().latest(id).flatMap(NodeMetrics::clockAheadMillis));
     }
 
     /** A witness may lead briefly, but is never shown as active. */

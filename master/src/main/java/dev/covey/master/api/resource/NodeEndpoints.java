@@ -1,19 +1,19 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.IntRange;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.NodeView;
 import dev.covey.master.api.shape.OperationView;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.master.command.fleet.ChangeNode;
 import dev.covey.master.command.fleet.DeleteNode;
 import dev.covey.master.command.fleet.NodeInput;
@@ -35,54 +35,54 @@ public final class NodeEndpoints {
     private static final String ALL = SELF + "/nodes";
     private static final String ONE = ALL + "/{node}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Connecting connecting;
-    private final Transfer transfer;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final SshConnectHandler handler;
+    private final LeadershipTransferHandler transfer;
 
     /** Creates the endpoints. */
-    public NodeEndpoints(Desk desk, Lists lists, Connecting connecting, Transfer transfer) {
-        this.desk = desk;
+    public NodeEndpoints(CommandExecutor executor, ListHandler lists, SshConnectHandler handler, LeadershipTransferHandler transfer) {
+        this.executor = executor;
         this.lists = lists;
-        this.connecting = connecting;
+        this.handler = handler;
         this.transfer = transfer;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists nodes, by name.", NodeView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists nodes, by name.", NodeView.class),
                         call -> lists.of(call, Kind.NODE)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Adds a server to the cluster over SSH.",
-                                Doc.Payload.of(Connecting.ConnectNodeRequest.class),
+                                EndpointDoc.Payload.of(SshConnectHandler.ConnectNodeRequest.class),
                                 202,
-                                Doc.Payload.of(OperationView.class)),
-                        connecting::connect),
-                Endpoint.live(
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        handler::connect),
+                ApiEndpoint.live(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a node.", NodeView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a node.", NodeView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
                         this::change),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Permanently removes a node and its inbounds."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds."),
                         this::delete),
                 verb(
                         ":drain",
@@ -97,11 +97,11 @@ public final class NodeEndpoints {
                         ":resume",
                         "Returns a node to service after draining or maintenance.",
                         NodeSpec.Availability.ACTIVE),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ONE + ":makeMaster",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Makes a standby the active master (200, Node). For a worker,"
                                     + " starts a swap that waits for its confirmation code (202,"
@@ -110,14 +110,14 @@ public final class NodeEndpoints {
                         transfer::makeMaster));
     }
 
-    private Endpoint verb(String verb, String summary, NodeSpec.Availability availability) {
-        return Endpoint.writes(
-                Method.POST,
+    private ApiEndpoint verb(String verb, String summary, NodeSpec.Availability availability) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
                 ONE + verb,
-                Access.ADMIN,
-                Doc.reads(TAG, summary, NodeView.class),
+                AccessLevel.ADMIN,
+                EndpointDoc.reads(TAG, summary, NodeView.class),
                 call ->
-                        desk.change(
+                        executor.change(
                                 call,
                                 new ChangeNode(
                                         call.variable("node"),
@@ -125,42 +125,42 @@ public final class NodeEndpoints {
                                         NodeInput.of(availability))));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.NODE, call.variable("node")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.NODE, call.variable("node")));
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateNodeRequest.class);
         NodeInput input =
                 new NodeInput(
                         body.name(),
                         body.zone(),
-                        body.links().map(Servers::links),
+                        body.links().map(NodeInputParser::links),
                         body.publicAddress(),
                         body.coefficientMilli(),
                         body.availability(),
                         body.standInSeconds(),
-                        new Labels(body.labels()));
+                        new LabelPatch(body.labels()));
         Optional<String> role = body.role();
         role.ifPresent(words -> keepsRole(call, words));
-        return desk.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
+        return executor.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
     }
 
-    /** Rejects role changes, which go through {@link MasterChanges}. */
-    private void keepsRole(Call call, String words) {
+    /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
+    private void keepsRole(ApiCall call, String words) {
         Resource<NodeSpec, NodeStatus> node =
-                desk.reader().local().find(Type.NODE, call.variable("node"));
-        Set<NodeRole> roles = Servers.roles(Optional.of(words));
+                executor.reader().local().find(Type.NODE, call.variable("node"));
+        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
         if (!roles.equals(node.spec().roles())) {
             String name = node.name();
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "role_fixed",
                     "Expected node '%s' to keep its role, %s, but the request changes it to %s."
                                     .formatted(
                                             name,
-                                            Servers.words(node.spec().roles()),
-                                            Servers.words(roles))
+                                            NodeInputParser.words(node.spec().roles()),
+                                            NodeInputParser.words(roles))
                             + way(name, node.spec().roles(), roles));
         }
     }
@@ -174,20 +174,20 @@ public final class NodeEndpoints {
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
                 + " again with a join string from 'covey join-info --role %s'."
-                        .formatted(Servers.words(to));
+                        .formatted(NodeInputParser.words(to));
     }
 
-    private Response delete(Call call) {
+    private ApiResponse delete(ApiCall call) {
         String node = call.variable("node");
         if (call.request().target().flag("plan")) {
-            Reading reading = desk.reading(call);
-            return reading.mark(
-                    Response.json(
-                            new Plans(reading.resources(), desk.live())
-                                    .node(reading.resources().find(Type.NODE, node))));
+            ReadResult result = executor.reading(call);
+            return result.mark(
+                    ApiResponse.json(
+                            new DeletionPlanner(result.resources(), executor.live())
+                                    .node(result.resources().find(Type.NODE, node))));
         }
-        transfer.mayGo(node, call.request().target().flag("force"));
-        return desk.finish(call, new DeleteNode(node, call.ifMatch()));
+        transfer.checkRemovable(node, call.request().target().flag("force"));
+        return executor.finish(call, new DeleteNode(node, call.ifMatch()));
     }
 
     /**
@@ -199,7 +199,7 @@ public final class NodeEndpoints {
     record UpdateNodeRequest(
             Optional<String> name,
             Optional<String> zone,
-            Optional<List<Servers.NodeLinkRequest>> links,
+            Optional<List<NodeInputParser.NodeLinkRequest>> links,
             Optional<String> publicAddress,
             @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
             Optional<NodeSpec.Availability> availability,

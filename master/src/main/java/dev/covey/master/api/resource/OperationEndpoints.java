@@ -1,14 +1,14 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.EventView;
 import dev.covey.master.api.shape.OperationView;
 import dev.covey.master.command.work.CancelOperation;
@@ -28,72 +28,72 @@ public final class OperationEndpoints {
     private static final String ALL = SELF + "/operations";
     private static final String ONE = ALL + "/{operation}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Provisioner provisioner;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final ServerProvisioner provisioner;
 
     /** Creates the endpoints. */
-    public OperationEndpoints(Desk desk, Lists lists, Provisioner provisioner) {
-        this.desk = desk;
+    public OperationEndpoints(CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
+        this.executor = executor;
         this.lists = lists;
         this.provisioner = provisioner;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists operations, by name.", OperationView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists operations, by name.", OperationView.class),
                         call -> lists.of(call, Kind.OPERATION)),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Returns an operation with its stages and log.",
                                 OperationView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ONE + ":retry",
-                        Access.ADMIN,
-                        new Doc(
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
                                 TAG,
                                 "Retries a failed operation. Credentials must be sent again.",
-                                Doc.Payload.of(RetryOperationRequest.class),
+                                EndpointDoc.Payload.of(RetryOperationRequest.class),
                                 200,
-                                Doc.Payload.of(OperationView.class)),
+                                EndpointDoc.Payload.of(OperationView.class)),
                         this::retry),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ONE + ":cancel",
-                        Access.ADMIN,
-                        Doc.reads(TAG, "Cancels an operation.", OperationView.class),
-                        call -> desk.change(call, new CancelOperation(call.variable("operation")))),
-                Endpoint.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(TAG, "Cancels an operation.", OperationView.class),
+                        call -> executor.change(call, new CancelOperation(call.variable("operation")))),
+                ApiEndpoint.reads(
                         SELF + "/events",
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists events, newest first.", EventView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists events, newest first.", EventView.class),
                         call -> lists.of(call, Kind.EVENT)));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(
-                reading, reading.resources().find(Type.OPERATION, call.variable("operation")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(
+                result, result.resources().find(Type.OPERATION, call.variable("operation")));
     }
 
-    private Response retry(Call call) {
+    private ApiResponse retry(ApiCall call) {
         var body = call.body(RetryOperationRequest.class);
-        Optional<Provisioner.Access> access = body.server().map(Servers::access);
+        Optional<ServerProvisioner.Access> access = body.server().map(NodeInputParser::access);
         Resource<OperationSpec, OperationStatus> operation =
-                desk.reader().local().find(Type.OPERATION, call.variable("operation"));
+                executor.reader().local().find(Type.OPERATION, call.variable("operation"));
         access.ifPresent(a -> provisioner.remember(operation.id(), a));
-        return desk.change(call, new RetryOperation(operation.id()));
+        return executor.change(call, new RetryOperation(operation.id()));
     }
 
     /** The request to retry the operation. */
-    record RetryOperationRequest(Optional<Servers.SshServerRequest> server) {}
+    record RetryOperationRequest(Optional<NodeInputParser.SshServerRequest> server) {}
 }

@@ -1,19 +1,19 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.master.api.http.ResourceList;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.InboundView;
 import dev.covey.master.api.shape.NodeView;
 import dev.covey.master.api.shape.RouteView;
 import dev.covey.master.api.shape.ViewContext;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
@@ -27,38 +27,38 @@ import java.util.function.Predicate;
 /** REST endpoints for the cluster's topology and the metrics of all nodes. */
 public final class OverviewEndpoints {
 
-    private final Desk desk;
+    private final CommandExecutor executor;
 
     /** Creates the endpoints. */
-    public OverviewEndpoints(Desk desk) {
-        this.desk = desk;
+    public OverviewEndpoints(CommandExecutor executor) {
+        this.executor = executor;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         SELF + "/topology",
-                        Access.VIEWER,
-                        Doc.reads(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
                                 "overview",
                                 "Returns the topology of masters, workers, inbounds and routes.",
                                 TopologyView.class),
                         this::topology),
-                Endpoint.live(
+                ApiEndpoint.live(
                         SELF + "/metrics",
-                        Access.VIEWER,
-                        Doc.lists(
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
                                 "overview",
                                 "Returns the latest metrics of all nodes.",
-                                NodeFigures.class),
+                                NodeMetrics.class),
                         this::metrics));
     }
 
-    private Response topology(Call call) {
-        Reading reading = desk.reading(call);
-        Resources resources = reading.resources();
-        ViewContext views = new ViewContext(reading, desk.live());
+    private ApiResponse topology(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        Resources resources = result.resources();
+        ViewContext views = new ViewContext(result, executor.live());
         List<InboundView> inbounds = new ArrayList<>();
         List<Edge> edges = new ArrayList<>();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
@@ -72,8 +72,8 @@ public final class OverviewEndpoints {
                 resources.list(Type.ROUTE).stream()
                         .map(route -> RouteView.of(route, route.spec(), views))
                         .toList();
-        return reading.mark(
-                Response.json(
+        return result.mark(
+                ApiResponse.json(
                         new TopologyView(
                                 nodes(views, NodeSpec::mayVote),
                                 nodes(views, NodeSpec::worker),
@@ -90,13 +90,13 @@ public final class OverviewEndpoints {
                 .toList();
     }
 
-    private Response metrics(Call call) {
-        Reading reading = desk.reading(call);
-        return reading.mark(
-                Response.json(
+    private ApiResponse metrics(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return result.mark(
+                ApiResponse.json(
                         new ResourceList<>(
-                                desk.live().telemetry().latest(),
-                                reading.resources().view().revision())));
+                                executor.live().metrics().latest(),
+                                result.resources().view().revision())));
     }
 
     /** The cluster's nodes, inbounds and routes as a graph. */

@@ -1,16 +1,16 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.RouteView;
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.master.command.vpn.ChangeRoute;
 import dev.covey.master.command.vpn.CreateRoute;
 import dev.covey.master.command.vpn.DeleteRoute;
@@ -28,64 +28,64 @@ public final class RouteEndpoints {
     private static final String ALL = SELF + "/routes";
     private static final String ONE = ALL + "/{route}";
 
-    private final Desk desk;
-    private final Lists lists;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
 
     /** Creates the endpoints. */
-    public RouteEndpoints(Desk desk, Lists lists) {
-        this.desk = desk;
+    public RouteEndpoints(CommandExecutor executor, ListHandler lists) {
+        this.executor = executor;
         this.lists = lists;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists routes, by name.", RouteView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists routes, by name.", RouteView.class),
                         call -> lists.of(call, Kind.ROUTE)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG, "Creates a route.", CreateRouteRequest.class, RouteView.class),
                         this::create),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a route.", RouteView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a route.", RouteView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG, "Updates a route.", UpdateRouteRequest.class, RouteView.class),
                         this::change),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Deletes a route. Its inbounds are kept, without a route."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes a route. Its inbounds are kept, without a route."),
                         this::delete));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.ROUTE, call.variable("route")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.ROUTE, call.variable("route")));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         var body = call.body(CreateRouteRequest.class);
         String name = body.name();
         Optional<RouteSpec.Algorithm> algorithm = body.algorithm();
-        return desk.make(
+        return executor.create(
                 call, new CreateRoute(name, algorithm.orElse(RouteSpec.Algorithm.LEAST_LOADED)));
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         var body = call.body(UpdateRouteRequest.class);
         ChangeRoute change =
                 new ChangeRoute(
@@ -93,20 +93,20 @@ public final class RouteEndpoints {
                         call.ifMatch(),
                         body.name(),
                         body.algorithm(),
-                        new Labels(body.labels()));
-        return desk.change(call, change);
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
     }
 
-    private Response delete(Call call) {
+    private ApiResponse delete(ApiCall call) {
         String route = call.variable("route");
         if (!call.request().target().flag("plan")) {
-            return desk.finish(call, new DeleteRoute(route, call.ifMatch()));
+            return executor.finish(call, new DeleteRoute(route, call.ifMatch()));
         }
-        Reading reading = desk.reading(call);
-        return reading.mark(
-                Response.json(
-                        new Plans(reading.resources(), desk.live())
-                                .route(reading.resources().find(Type.ROUTE, route))));
+        ReadResult result = executor.reading(call);
+        return result.mark(
+                ApiResponse.json(
+                        new DeletionPlanner(result.resources(), executor.live())
+                                .route(result.resources().find(Type.ROUTE, route))));
     }
 
     /** The request to create one route. */

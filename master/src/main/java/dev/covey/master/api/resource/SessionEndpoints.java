@@ -1,15 +1,15 @@
 package dev.covey.master.api.resource;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.covey.master.api.auth.Caller;
-import dev.covey.master.api.auth.Cookies;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.command.Expect;
+import dev.covey.master.api.auth.ApiCaller;
+import dev.covey.master.api.auth.SessionCookies;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.command.CommandPreconditions;
 import dev.covey.master.command.access.CloseSession;
 import dev.covey.master.command.access.OpenSession;
 import dev.covey.master.command.access.SetPassword;
@@ -28,42 +28,42 @@ public final class SessionEndpoints {
     private static final String TAG = "session";
     private static final String PATH = "/v1/session";
 
-    private final Desk desk;
-    private final Logins logins;
+    private final CommandExecutor executor;
+    private final LoginService logins;
     private final BearerTokens tokens;
 
     /** Creates the endpoints. */
-    public SessionEndpoints(Desk desk, Logins logins, BearerTokens tokens) {
-        this.desk = desk;
+    public SessionEndpoints(CommandExecutor executor, LoginService logins, BearerTokens tokens) {
+        this.executor = executor;
         this.logins = logins;
         this.tokens = tokens;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         PATH,
-                        Access.PUBLIC,
-                        Doc.makes(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.creates(
                                 TAG,
                                 "Logs in with name and password.",
                                 CreateSessionRequest.class,
                                 SessionView.class),
                         this::login),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         PATH,
-                        Access.OWN,
-                        Doc.reads(TAG, "Returns the current session.", SessionView.class),
+                        AccessLevel.OWN,
+                        EndpointDoc.reads(TAG, "Returns the current session.", SessionView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.DELETE, PATH, Access.OWN, Doc.does(TAG, "Logs out."), this::logout),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE, PATH, AccessLevel.OWN, EndpointDoc.noContent(TAG, "Logs out."), this::logout),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         PATH + ":password",
-                        Access.OWN,
-                        Doc.takes(
+                        AccessLevel.OWN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Changes the caller's password.",
                                 ChangePasswordRequest.class,
@@ -71,53 +71,53 @@ public final class SessionEndpoints {
                         this::password));
     }
 
-    private Response login(Call call) {
+    private ApiResponse login(ApiCall call) {
         var body = call.body(CreateSessionRequest.class);
         String name = body.name();
         String password = body.password();
         Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
         String cookie = tokens.session();
-        var done =
-                desk.done(
+        var result =
+                executor.execute(
                         call,
                         logins.actor(admin),
                         new OpenSession(
-                                admin, Cookies.sessionId(cookie), Cookies.csrfHash(cookie)));
-        if (done.repeated()) {
-            throw Expect.conflict(
+                                admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
+        if (result.repeated()) {
+            throw CommandPreconditions.conflict(
                     "already_done",
                     "Expected a new request id, but this one was already used to log in.");
         }
         logins.loggedIn(admin.name());
-        return Desk.written(Response.json(201, shape(admin, cookie)), call, done)
-                .with("Set-Cookie", Cookies.set(cookie, OpenSession.LIFE));
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
+                .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
     }
 
-    private Response get(Call call) {
+    private ApiResponse get(ApiCall call) {
         Optional<Resource<AdminSpec, NoStatus>> admin = admin(call);
         if (admin.isPresent()) {
-            return Response.json(shape(admin.get(), Cookies.value(call.request()).orElseThrow()));
+            return ApiResponse.json(shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
         }
-        Caller caller = call.caller();
-        return Response.json(
+        ApiCaller caller = call.caller();
+        return ApiResponse.json(
                 new SessionView(caller.actor().name(), caller.actor().permission(), "", false));
     }
 
-    private Response logout(Call call) {
-        String cookie = Cookies.value(call.request()).orElse("");
-        Response response =
+    private ApiResponse logout(ApiCall call) {
+        String cookie = SessionCookies.value(call.request()).orElse("");
+        ApiResponse response =
                 cookie.isEmpty()
-                        ? Response.empty()
-                        : desk.finish(call, new CloseSession(Cookies.sessionId(cookie)));
-        return response.with("Set-Cookie", Cookies.clear());
+                        ? ApiResponse.empty()
+                        : executor.finish(call, new CloseSession(SessionCookies.sessionId(cookie)));
+        return response.with("Set-Cookie", SessionCookies.clear());
     }
 
-    private Response password(Call call) {
+    private ApiResponse password(ApiCall call) {
         Resource<AdminSpec, NoStatus> admin =
                 admin(call)
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "no_session",
                                                 "Expected a session, but tokens have no password."
                                                         + " Reset an administrator's with"
@@ -126,22 +126,22 @@ public final class SessionEndpoints {
         String old = body.old();
         String chosen = body.newPassword();
         logins.check(call.request(), admin.name(), old);
-        String cookie = Cookies.value(call.request()).orElseThrow();
+        String cookie = SessionCookies.value(call.request()).orElseThrow();
         String hash = logins.hash(chosen);
-        var done =
-                desk.done(
+        var result =
+                executor.execute(
                         call,
                         new SetPassword(
-                                admin.id(), hash, false, Optional.of(Cookies.sessionId(cookie))));
-        Resource<AdminSpec, NoStatus> now = desk.reader().local().require(Type.ADMIN, admin.id());
-        return Desk.written(Response.json(shape(now, cookie)), call, done);
+                                admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
+        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(Type.ADMIN, admin.id());
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
     }
 
     /** Returns the owner of the session cookie, which forwarded requests carry too. */
-    private Optional<Resource<AdminSpec, NoStatus>> admin(Call call) {
-        var resources = desk.reader().local();
-        return Cookies.value(call.request())
-                .flatMap(cookie -> resources.get(Type.SESSION, Cookies.sessionId(cookie)))
+    private Optional<Resource<AdminSpec, NoStatus>> admin(ApiCall call) {
+        var resources = executor.reader().local();
+        return SessionCookies.value(call.request())
+                .flatMap(cookie -> resources.get(Type.SESSION, SessionCookies.sessionId(cookie)))
                 .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()));
     }
 
@@ -149,7 +149,7 @@ public final class SessionEndpoints {
         return new SessionView(
                 admin.name(),
                 admin.spec().role(),
-                Cookies.csrf(cookie),
+                SessionCookies.csrf(cookie),
                 admin.spec().mustChangePassword());
     }
 

@@ -17,5 +17,5 @@ public interface SiteProbe {
     }
 
     /** Probes a site. */
-    Finding look(HostPort site);
+    Finding probe(HostPort site);
 }

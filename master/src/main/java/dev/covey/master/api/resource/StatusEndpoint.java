@@ -1,14 +1,14 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.auth.Forwarded;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Refusals;
+import dev.covey.master.api.auth.ForwardedHeaders;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.HttpErrors;
 import dev.covey.master.api.http.ResourceList;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.ClusterView;
 import dev.covey.master.api.shape.NodeView;
 import dev.covey.master.api.shape.QuorumState;
@@ -35,66 +35,66 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StatusEndpoint {
 
-    private static final int LONGEST_WAIT_MILLIS = 3000;
+    private static final int MAX_WAIT_MILLIS = 3000;
 
-    private final Desk desk;
+    private final CommandExecutor commandExecutor;
     private final MasterEndpoints masters;
     private final MemberProber prober;
     private final Clock clock;
 
     /** Probes other members on the executor when a request asks for that. */
-    public StatusEndpoint(Desk desk, MasterEndpoints masters, Executor executor, Clock clock) {
-        this.desk = desk;
+    public StatusEndpoint(CommandExecutor commandExecutor, MasterEndpoints masters, Executor executor, Clock clock) {
+        this.commandExecutor = commandExecutor;
         this.masters = masters;
         this.prober = new MemberProber(executor, clock);
         this.clock = clock;
     }
 
     /** Returns the endpoint. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         String summary =
                 "Returns the cluster, quorum and nodes as this master sees them. ?probe=true tests"
                         + " the other members' ports; ?waitMillis=400 limits the wait.";
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/v1/status",
-                        Access.MEMBER,
-                        Doc.reads("system", summary, StatusView.class),
+                        AccessLevel.MEMBER,
+                        EndpointDoc.reads("system", summary, StatusView.class),
                         this::show));
     }
 
-    private Response show(Call call) {
+    private ApiResponse show(ApiCall call) {
         Duration wait = waitOf(call);
-        String self = desk.live().quorum().view().self();
+        String self = commandExecutor.live().quorum().view().self();
         Optional<ProbeRound> probes =
                 call.request().target().flag("probe")
-                        ? Optional.of(prober.start(self, desk.reader().local(), wait))
+                        ? Optional.of(prober.start(self, commandExecutor.reader().local(), wait))
                         : Optional.empty();
-        Reading reading = desk.reader().within(wait);
-        ObjectNode answer = Json.tree(document(reading, probes));
-        if (call.known().isEmpty()
-                && Forwarded.node(call.request(), reading.resources())
+        ReadResult readResult = commandExecutor.reader().within(wait);
+        ObjectNode answer = Json.tree(document(readResult, probes));
+        if (call.authenticatedCaller().isEmpty()
+                && ForwardedHeaders.node(call.request(), readResult.resources())
                         .filter(node -> node.spec().master())
                         .isEmpty()) {
             redact(answer);
         }
 
-        return reading.mark(Response.json(answer));
+        return readResult.mark(ApiResponse.json(answer));
     }
 
-    private static Duration waitOf(Call call) {
+    private static Duration waitOf(ApiCall call) {
         String millis = call.request().target().parameter("waitMillis").orElse("400");
         if (!millis.matches("[0-9]{1,9}")) {
-            throw Refusals.malformed(
+            throw HttpErrors.malformed(
                     "malformed_parameter", "Expected waitMillis to be a number of milliseconds.");
         }
-        return Duration.ofMillis(Math.clamp(Long.parseLong(millis), 200, LONGEST_WAIT_MILLIS));
+        return Duration.ofMillis(Math.clamp(Long.parseLong(millis), 200, MAX_WAIT_MILLIS));
     }
 
-    private StatusView document(Reading reading, Optional<ProbeRound> probes) {
-        Resources resources = reading.resources();
-        QuorumState quorum = new QuorumState(desk.live().quorum().view(), reading.confirmed());
-        ViewContext views = new ViewContext(resources, desk.live(), () -> quorum);
+    private StatusView document(ReadResult readResult, Optional<ProbeRound> probes) {
+        Resources resources = readResult.resources();
+        QuorumState quorum = new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
+        ViewContext views = new ViewContext(resources, commandExecutor.live(), () -> quorum);
         var self = resources.needOwnCluster();
         var nodes =
                 resources.list(Type.NODE).stream()
@@ -103,10 +103,10 @@ public final class StatusEndpoint {
                         .toList();
         return new StatusView(
                 quorum.view().self(),
-                quorum.ok() && desk.live().leadership().leadershipState().isActive(),
+                quorum.ok() && commandExecutor.live().leadership().leadershipState().isActive(),
                 quorum.view().leader().orElse(""),
                 ClusterView.of(self, self.spec(), views, Optional.empty()),
-                masters.document(reading, quorum),
+                masters.document(readResult, quorum),
                 new ResourceList<>(nodes, resources.view().revision()),
                 probes.stream()
                         .flatMap(round -> round.results().stream())

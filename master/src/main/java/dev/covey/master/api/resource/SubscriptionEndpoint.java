@@ -1,48 +1,48 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.subscription.Answer;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.subscription.SubscriptionResponse;
 import dev.covey.master.subscription.SubscriptionRequest;
-import dev.covey.master.subscription.Subscriptions;
+import dev.covey.master.subscription.SubscriptionService;
 import java.util.List;
 import java.util.function.Function;
 
 /** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
 
-    private final Subscriptions subscriptions;
+    private final SubscriptionService subscriptions;
 
     /** Creates the endpoints. */
-    public SubscriptionEndpoint(Subscriptions subscriptions) {
+    public SubscriptionEndpoint(SubscriptionService subscriptions) {
         this.subscriptions = subscriptions;
     }
 
     /** Returns the endpoint. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/sub/{token}",
-                        Access.PUBLIC,
-                        Doc.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
                                 "subscription",
                                 "Returns a user's subscription in the client app's format.",
                                 "text/plain"),
                         this::answer));
     }
 
-    private Response answer(Call call) {
+    private ApiResponse answer(ApiCall call) {
         return serve(call.request(), call.variable("token"), subscriptions::answer);
     }
 
     /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
-    public static Response serve(
-            Request request, String token, Function<SubscriptionRequest, Answer> source) {
-        Answer answer =
+    public static ApiResponse serve(
+            ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
+        SubscriptionResponse response =
                 source.apply(
                         new SubscriptionRequest(
                                 token,
@@ -50,7 +50,7 @@ public final class SubscriptionEndpoint {
                                 request.header("Accept"),
                                 request.header("User-Agent"),
                                 request.header("Host")));
-        return new Response(
-                answer.status(), answer.headers(), new Response.Content.Bytes(answer.body()));
+        return new ApiResponse(
+                response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
     }
 }

@@ -1,13 +1,13 @@
 package dev.covey.master.api.resource;
 
-import dev.covey.master.api.auth.Forwarded;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.subscription.Subscriptions;
+import dev.covey.master.api.auth.ForwardedHeaders;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.subscription.SubscriptionService;
 import dev.covey.master.subscription.relay.RelayCertificateOrder;
 import dev.covey.master.subscription.relay.RelayProtocol;
 import dev.covey.master.subscription.relay.RelayProtocol.CertificateReply;
@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 
 /** Serves the {@link RelayProtocol} to nodes that show their certificate, and to nobody else. */
 public record SubscriptionRelayEndpoints(
-        Reader reader,
-        Subscriptions subscriptions,
+        StoreReader reader,
+        SubscriptionService subscriptions,
         Supplier<MasterKeys> keys,
         InstantSource time,
         IdGenerator ids) {
@@ -45,7 +45,7 @@ public record SubscriptionRelayEndpoints(
     private static final String JSON = "application/json";
 
     /** The endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
                 endpoint(RelayProtocol.LOOKUP, "For nodes: the profile of a token.", this::lookup),
                 endpoint(RelayProtocol.CHECK, "For nodes: which copies are invalid.", this::check),
@@ -55,27 +55,27 @@ public record SubscriptionRelayEndpoints(
                         this::certificate));
     }
 
-    private static Endpoint endpoint(String path, String summary, Function<Request, Object> reply) {
-        return Endpoint.asks(
+    private static ApiEndpoint endpoint(String path, String summary, Function<ApiRequest, Object> reply) {
+        return ApiEndpoint.queries(
                 path,
-                Access.PUBLIC,
-                new Doc("subscription", summary, Doc.Payload.of(JSON), 200, Doc.Payload.of(JSON)),
-                call -> Response.json(reply.apply(call.request())));
+                AccessLevel.PUBLIC,
+                new EndpointDoc("subscription", summary, EndpointDoc.Payload.of(JSON), 200, EndpointDoc.Payload.of(JSON)),
+                call -> ApiResponse.json(reply.apply(call.request())));
     }
 
-    private Object lookup(Request request) {
+    private Object lookup(ApiRequest request) {
         authenticate(request);
         LookupRequest lookup = Json.readStrict(request.json(), LookupRequest.class);
         return new RelayResponder(subscriptions).lookup(reader.local().view(), lookup);
     }
 
-    private Object check(Request request) {
+    private Object check(ApiRequest request) {
         authenticate(request);
         CheckRequest check = Json.readStrict(request.json(), CheckRequest.class);
         return new RelayResponder(subscriptions).check(reader.local(), check);
     }
 
-    private Object certificate(Request request) {
+    private Object certificate(ApiRequest request) {
         Resource<NodeSpec, NodeStatus> node = authenticate(request);
         PublicKey key = Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
         Resources resources = reader.local();
@@ -88,8 +88,8 @@ public record SubscriptionRelayEndpoints(
                 resources.ownCluster().flatMap(cluster -> cluster.spec().acme()));
     }
 
-    private Resource<NodeSpec, NodeStatus> authenticate(Request request) {
-        Optional<Resource<NodeSpec, NodeStatus>> node = Forwarded.node(request, reader.local());
+    private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
+        Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
         if (node.isEmpty()) {
             throw new ProblemException(
                     new Problem.Forbidden(

@@ -37,7 +37,7 @@ public final class TlsProbe implements SiteProbe {
             };
 
     @Override
-    public Finding look(HostPort site) {
+    public Finding probe(HostPort site) {
         try (Socket plain = new Socket()) {
             int millis = (int) LONGEST.toMillis();
             plain.connect(new InetSocketAddress(site.host(), site.port()), millis);

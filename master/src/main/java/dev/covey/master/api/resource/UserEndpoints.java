@@ -1,26 +1,26 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Refusals;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reading;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.HttpErrors;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.ReadResult;
 import dev.covey.master.api.shape.UserView;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.vpn.ChangeUser;
 import dev.covey.master.command.vpn.CreateUser;
 import dev.covey.master.command.vpn.DeleteUser;
 import dev.covey.master.command.vpn.ResetUsage;
 import dev.covey.master.command.vpn.RevokeUser;
 import dev.covey.master.command.vpn.UserInput;
-import dev.covey.master.subscription.Subscriptions;
+import dev.covey.master.subscription.SubscriptionService;
 import dev.covey.master.subscription.UserLinks;
 import dev.covey.master.subscription.qr.QrSvg;
 import dev.covey.model.Kind;
@@ -38,115 +38,115 @@ public final class UserEndpoints {
     private static final String ALL = SELF + "/users";
     private static final String ONE = ALL + "/{user}";
 
-    private final Desk desk;
-    private final Lists lists;
-    private final Seals seals;
-    private final Subscriptions subscriptions;
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final StoreSealer seals;
+    private final SubscriptionService subscriptions;
 
     /** Creates the endpoints. */
-    public UserEndpoints(Desk desk, Lists lists, Seals seals, Subscriptions subscriptions) {
-        this.desk = desk;
+    public UserEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, SubscriptionService subscriptions) {
+        this.executor = executor;
         this.lists = lists;
         this.seals = seals;
         this.subscriptions = subscriptions;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.live(
+                ApiEndpoint.live(
                         ALL,
-                        Access.VIEWER,
-                        Doc.lists(TAG, "Lists users, by name.", UserView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists users, by name.", UserView.class),
                         call -> lists.of(call, Kind.USER)),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ALL,
-                        Access.ADMIN,
-                        Doc.makes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
                                 TAG, "Creates a user.", UserSettingsRequest.class, UserView.class),
                         this::create),
-                Endpoint.live(
+                ApiEndpoint.live(
                         ONE,
-                        Access.VIEWER,
-                        Doc.reads(TAG, "Returns a user.", UserView.class),
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a user.", UserView.class),
                         this::get),
-                Endpoint.writes(
-                        Method.PATCH,
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
                         ONE,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG, "Updates a user.", UserSettingsRequest.class, UserView.class),
                         this::change),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         ONE,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Deletes a user and closes their connections."),
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes a user and closes their connections."),
                         call ->
-                                desk.finish(
+                                executor.finish(
                                         call,
                                         new DeleteUser(call.variable("user"), call.ifMatch()))),
-                Endpoint.writes(
-                        Method.POST,
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ONE + ":reset",
-                        Access.ADMIN,
-                        Doc.reads(TAG, "Resets a user's traffic usage to 0.", UserView.class),
-                        call -> desk.change(call, new ResetUsage(call.variable("user")))),
-                Endpoint.writes(
-                        Method.POST,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(TAG, "Resets a user's traffic usage to 0.", UserView.class),
+                        call -> executor.change(call, new ResetUsage(call.variable("user")))),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         ONE + ":revoke",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Revokes a user's link and credential and issues new ones.",
                                 UserView.class),
-                        call -> desk.change(call, new RevokeUser(call.variable("user"), seals))),
-                Endpoint.live(
+                        call -> executor.change(call, new RevokeUser(call.variable("user"), seals))),
+                ApiEndpoint.live(
                         ONE + "/link",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Returns a user's links. Treat them as secrets.",
                                 UserLinks.class),
                         this::link),
-                Endpoint.live(
+                ApiEndpoint.live(
                         ONE + "/qr",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Returns a user's link as a QR code. Treat it as a secret.",
                                 "image/svg+xml"),
                         this::qr));
     }
 
-    private Response get(Call call) {
-        Reading reading = desk.reading(call);
-        return desk.show(reading, reading.resources().find(Type.USER, call.variable("user")));
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.USER, call.variable("user")));
     }
 
-    private Response create(Call call) {
+    private ApiResponse create(ApiCall call) {
         UserInput input = input(call);
-        return desk.make(call, new CreateUser(input, seals));
+        return executor.create(call, new CreateUser(input, seals));
     }
 
-    private Response change(Call call) {
+    private ApiResponse change(ApiCall call) {
         UserInput input = input(call);
-        return desk.change(call, new ChangeUser(call.variable("user"), call.ifMatch(), input));
+        return executor.change(call, new ChangeUser(call.variable("user"), call.ifMatch(), input));
     }
 
-    private Response link(Call call) {
-        Reading reading = desk.reading(call);
-        return reading.mark(Response.json(links(call, reading)));
+    private ApiResponse link(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return result.mark(ApiResponse.json(links(call, result)));
     }
 
-    private UserLinks links(Call call, Reading reading) {
-        return subscriptions.links(reading.resources().find(Type.USER, call.variable("user")));
+    private UserLinks links(ApiCall call, ReadResult result) {
+        return subscriptions.links(result.resources().find(Type.USER, call.variable("user")));
     }
 
-    private Response qr(Call call) {
-        Reading reading = desk.reading(call);
-        UserLinks links = links(call, reading);
+    private ApiResponse qr(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        UserLinks links = links(call, result);
         String of = call.request().target().parameter("of").orElse("subscription");
         String text =
                 switch (of) {
@@ -157,15 +157,15 @@ public final class UserEndpoints {
                                     .map(UserLinks.Link::link)
                                     .orElseThrow(UserEndpoints::noLink);
                     default ->
-                            throw Refusals.malformed(
+                            throw HttpErrors.malformed(
                                     "unknown_qr", "Expected 'of' to be subscription or link.");
                 };
         String svg = QrSvg.of(text).orElseThrow(UserEndpoints::noLink);
-        return reading.mark(Response.of(200, "image/svg+xml", Json.utf8(svg)));
+        return result.mark(ApiResponse.of(200, "image/svg+xml", Json.utf8(svg)));
     }
 
     private static RuntimeException noLink() {
-        return Expect.conflict(
+        return CommandPreconditions.conflict(
                 "no_link",
                 "Expected a route with a healthy inbound, but this user has none. Add one, or check"
                         + " the inbounds.");
@@ -181,7 +181,7 @@ public final class UserEndpoints {
             Optional<String> note,
             Map<String, Optional<String>> labels) {}
 
-    private static UserInput input(Call call) {
+    private static UserInput input(ApiCall call) {
         var body = call.body(UserSettingsRequest.class);
         boolean neverExpires = call.request().json().path("expiresAt").isNull();
         return new UserInput(
@@ -192,6 +192,6 @@ public final class UserEndpoints {
                 neverExpires,
                 body.routes(),
                 body.note(),
-                new Labels(body.labels()));
+                new LabelPatch(body.labels()));
     }
 }

@@ -1,18 +1,18 @@
 package dev.covey.master.api.resource;
 
-import static dev.covey.master.api.door.Endpoint.SELF;
+import static dev.covey.master.api.door.ApiEndpoint.SELF;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.command.Seals;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.fleet.SetWebhook;
-import dev.covey.master.webhook.Message;
-import dev.covey.master.webhook.Messenger;
-import dev.covey.master.webhook.Target;
+import dev.covey.master.webhook.WebhookMessage;
+import dev.covey.master.webhook.WebhookSender;
+import dev.covey.master.webhook.WebhookTarget;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
@@ -34,74 +34,74 @@ public final class WebhookEndpoints {
     private static final String TAG = "clusters";
     private static final String WEBHOOK = SELF + "/webhook";
 
-    private final Desk desk;
-    private final Seals seals;
-    private final Messenger messenger;
+    private final CommandExecutor executor;
+    private final StoreSealer seals;
+    private final WebhookSender sender;
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public WebhookEndpoints(Desk desk, Seals seals, Messenger messenger, InstantSource time) {
-        this.desk = desk;
+    public WebhookEndpoints(CommandExecutor executor, StoreSealer seals, WebhookSender sender, InstantSource time) {
+        this.executor = executor;
         this.seals = seals;
-        this.messenger = messenger;
+        this.sender = sender;
         this.time = time;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.writes(
-                        Method.PUT,
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
                         WEBHOOK,
-                        Access.ADMIN,
-                        Doc.takes(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
                                 TAG,
                                 "Configures the webhook that receives events, signed according to"
                                         + " Standard Webhooks.",
                                 SetWebhookRequest.class,
                                 ClusterSpec.class),
                         this::set),
-                Endpoint.writes(
-                        Method.DELETE,
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
                         WEBHOOK,
-                        Access.ADMIN,
-                        Doc.does(TAG, "Removes the webhook."),
-                        call -> desk.finish(call, change(call, Optional.empty(), Severity.ALARM))),
-                Endpoint.writes(
-                        Method.POST,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Removes the webhook."),
+                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM))),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
                         WEBHOOK + ":test",
-                        Access.ADMIN,
-                        Doc.reads(
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Sends a test event and returns the webhook's response.",
                                 WebhookAnswerView.class),
                         this::test));
     }
 
-    private Response set(Call call) {
+    private ApiResponse set(ApiCall call) {
         var body = call.body(SetWebhookRequest.class);
-        Target target = Target.of(body.url(), body.secret());
+        WebhookTarget target = WebhookTarget.of(body.url(), body.secret());
         Severity severity = body.severity().orElse(Severity.WARNING);
-        return desk.change(call, change(call, Optional.of(target), severity));
+        return executor.change(call, change(call, Optional.of(target), severity));
     }
 
-    private SetWebhook change(Call call, Optional<Target> target, Severity severity) {
+    private SetWebhook change(ApiCall call, Optional<WebhookTarget> target, Severity severity) {
         return new SetWebhook(self().id(), call.ifMatch(), target, severity, seals);
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
-        return desk.reader().local().needOwnCluster();
+        return executor.reader().local().needOwnCluster();
     }
 
-    private Response test(Call call) {
+    private ApiResponse test(ApiCall call) {
         String text = "%s asked for this test.".formatted(call.caller().actor().name());
-        Message message =
-                new Message(
+        WebhookMessage message =
+                new WebhookMessage(
                         "test-" + call.requestId(),
                         time.instant(),
                         new EventSpec(Severity.NOTICE, "test", "", text));
         try {
-            return Response.json(new WebhookAnswerView(messenger.send(self(), message)));
+            return ApiResponse.json(new WebhookAnswerView(sender.send(self(), message)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Unknown(call.requestId()));

@@ -48,7 +48,7 @@ final class ClientConnection {
         this.fromThisMachine = address.equals(channel.socket().getLocalAddress());
         this.limits = limits;
         this.evict = evict;
-        this.nextRequestDeadline = after(limits.bounds.arrival());
+        this.nextRequestDeadline = after(limits.bounds.readTimeout());
     }
 
     /** Counts the connection; returns false if its network connects too often. */
@@ -192,7 +192,7 @@ final class ClientConnection {
 
         @Override
         public void bodyStarted() {
-            bodyDeadline = OptionalLong.of(after(limits.bounds.arrival()));
+            bodyDeadline = OptionalLong.of(after(limits.bounds.readTimeout()));
         }
 
         @Override
@@ -203,7 +203,7 @@ final class ClientConnection {
         @Override
         public void release() {
             stopCounting();
-            nextRequestDeadline = after(limits.bounds.idle().plus(limits.bounds.arrival()));
+            nextRequestDeadline = after(limits.bounds.idle().plus(limits.bounds.readTimeout()));
             requests.remove(this);
         }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.Semaphore;
 /** The limiters that all connections of one listener share. Thread-safe. */
 final class ClientLimits {
 
-    final Bounds bounds;
+    final HttpLimits bounds;
     final Clock clock;
 
     // A connection moves through these three groups and can displace only those of its own group.
@@ -31,15 +31,15 @@ final class ClientLimits {
     /** Covers whatever no other limit counts, such as TLS key updates and window updates. */
     final RateLimiter byteRate;
 
-    ClientLimits(Bounds bounds, Clock clock) {
-        this.bounds = bounds;
+    ClientLimits(HttpLimits limits, Clock clock) {
+        this.bounds = limits;
         this.clock = clock;
-        int total = bounds.connections();
-        silent = new ConnectionLimiter(total, bounds.perNetwork());
-        anonymous = new ConnectionLimiter(total, bounds.perNetwork());
+        int total = limits.connections();
+        silent = new ConnectionLimiter(total, limits.perNetwork());
+        anonymous = new ConnectionLimiter(total, limits.perNetwork());
         authenticated = new ConnectionLimiter(total, total);
-        requests = new ConnectionLimiter(total, bounds.perNetwork());
-        frames = new ConnectionLimiter(2 * total, 2 * bounds.perNetwork());
+        requests = new ConnectionLimiter(total, limits.perNetwork());
+        frames = new ConnectionLimiter(2 * total, 2 * limits.perNetwork());
         handlers = new Semaphore(2 * total);
         connectionRate = RateLimiter.forConnections(clock);
         requestRate = RateLimiter.perSecond(100, 1000, clock);

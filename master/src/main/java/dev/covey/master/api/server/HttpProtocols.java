@@ -14,20 +14,20 @@ final class HttpProtocols {
     private HttpProtocols() {}
 
     /** HTTP/1.1 without TLS. */
-    static ConnectionFactory[] plain(Bounds bounds) {
-        return new ConnectionFactory[] {new LimitedHttp1(configuration(bounds))};
+    static ConnectionFactory[] plain(HttpLimits limits) {
+        return new ConnectionFactory[] {new LimitedHttp1(configuration(limits))};
     }
 
     /** HTTP/2 and HTTP/1.1 over TLS. */
-    static ConnectionFactory[] secure(SSLContext context, Bounds bounds) {
-        HttpConfiguration http = configuration(bounds);
+    static ConnectionFactory[] secure(SSLContext context, HttpLimits limits) {
+        HttpConfiguration http = configuration(limits);
         var alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol("http/1.1");
         var tls = new SslConnectionFactory(tls(context), alpn.getProtocol());
         // The customizer would refuse every Host header that the certificate does not name.
         tls.setEnsureSecureRequestCustomizer(false);
         return new ConnectionFactory[] {
-            tls, alpn, new LimitedHttp2(http, bounds.streams()), new LimitedHttp1(http)
+            tls, alpn, new LimitedHttp2(http, limits.streams()), new LimitedHttp1(http)
         };
     }
 
@@ -40,10 +40,10 @@ final class HttpProtocols {
         return tls;
     }
 
-    private static HttpConfiguration configuration(Bounds bounds) {
+    private static HttpConfiguration configuration(HttpLimits limits) {
         HttpConfiguration http = new HttpConfiguration();
-        http.setRequestHeaderSize(bounds.headerBytes());
-        http.setIdleTimeout(bounds.departure().toMillis());
+        http.setRequestHeaderSize(limits.headerBytes());
+        http.setIdleTimeout(limits.writeTimeout().toMillis());
         http.setSendServerVersion(false);
         // The cache would cost each connection about 100 kB.
         http.setHeaderCacheSize(0);

@@ -1,12 +1,12 @@
 package dev.covey.master.api.server;
 
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Peer;
-import dev.covey.master.api.http.Problems;
-import dev.covey.master.api.http.Refusals;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.http.Target;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.RequestPeer;
+import dev.covey.master.api.http.ProblemResponses;
+import dev.covey.master.api.http.HttpErrors;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.http.RequestTarget;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.io.BufferedOutputStream;
@@ -42,7 +42,7 @@ record JettyExchange(
             new Problem.Malformed("malformed_http", "Expected an HTTP request (RFC 9110).");
 
     /** Answers the request, and blocks until the response is sent. */
-    void run(Function<Request, Response> handler) {
+    void run(Function<ApiRequest, ApiResponse> handler) {
         Optional<RequestPermit> permit = admit();
         if (permit.isEmpty()) {
             return;
@@ -60,38 +60,38 @@ record JettyExchange(
     /** Answers in place of Jetty's error page, and repeats nothing that the client has sent. */
     boolean sendError() {
         boolean ours = response.getStatus() == 500;
-        Response error = ours ? Problems.internal() : Problems.response(MALFORMED);
+        ApiResponse error = ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
         admit().ifPresent(permit -> refuse(error, Callback.from(permit::release, callback)));
         return true;
     }
 
     /** Counts the request against the limits, or refuses it and closes its connection. */
     private Optional<RequestPermit> admit() {
-        boolean reads = Method.of(request.getMethod()).filter(Method::safe).isPresent();
+        boolean reads = RequestMethod.of(request.getMethod()).filter(RequestMethod::safe).isPresent();
         EndPoint endPoint = endPoint();
         Optional<RequestPermit> permit =
                 LimitedConnector.clientOf(endPoint)
                         .map(client -> client.beginRequest(reads ? 1 : WRITE_COST))
                         .orElse(Optional.of(RequestPermit.UNLIMITED));
         if (permit.isEmpty()) {
-            refuse(Problems.response(TOO_MANY), callback);
+            refuse(ProblemResponses.response(TOO_MANY), callback);
             // Waiting for the write would let a client that does not read hold uncounted requests.
             endPoint.close();
         }
         return permit;
     }
 
-    private void refuse(Response refusal, Callback sent) {
+    private void refuse(ApiResponse refusal, Callback sent) {
         writeHead(refusal.with("Connection", "close"));
-        byte[] problem = ((Response.Content.Bytes) refusal.content()).bytes();
+        byte[] problem = ((ApiResponse.Content.Bytes) refusal.content()).bytes();
         response.write(true, ByteBuffer.wrap(problem), sent);
     }
 
-    private void serve(Function<Request, Response> handler, RequestPermit permit)
+    private void serve(Function<ApiRequest, ApiResponse> handler, RequestPermit permit)
             throws IOException {
         try {
             RequestBody body = new RequestBody(Content.Source.asInputStream(request), permit);
-            Response answer = answer(handler, body, permit);
+            ApiResponse answer = answer(handler, body, permit);
             writeHead(body.discardRest() ? answer : answer.with("Connection", "close"));
             writeContent(answer.content());
         } finally {
@@ -99,11 +99,11 @@ record JettyExchange(
         }
     }
 
-    private Response answer(
-            Function<Request, Response> handler, RequestBody body, RequestPermit permit) {
+    private ApiResponse answer(
+            Function<ApiRequest, ApiResponse> handler, RequestBody body, RequestPermit permit) {
         try {
             return handler.apply(
-                    new Request(
+                    new ApiRequest(
                             method(),
                             target(),
                             this::header,
@@ -111,19 +111,19 @@ record JettyExchange(
                             peer(),
                             permit::authenticated));
         } catch (ProblemException e) {
-            return Problems.response(e.problem());
+            return ProblemResponses.response(e.problem());
         }
     }
 
-    private Method method() {
-        return Method.of(request.getMethod())
+    private RequestMethod method() {
+        return RequestMethod.of(request.getMethod())
                 .orElseThrow(
-                        () -> Refusals.methodNotAllowed("GET, HEAD, POST, PUT, PATCH, DELETE"));
+                        () -> HttpErrors.methodNotAllowed("GET, HEAD, POST, PUT, PATCH, DELETE"));
     }
 
-    private Target target() {
+    private RequestTarget target() {
         HttpURI uri = request.getHttpURI();
-        return Target.parse(
+        return RequestTarget.parse(
                 Objects.requireNonNullElse(uri.getPath(), ""),
                 Objects.requireNonNullElse(uri.getQuery(), ""));
     }
@@ -141,7 +141,7 @@ record JettyExchange(
                         : value);
     }
 
-    private Peer peer() {
+    private RequestPeer peer() {
         InetAddress address =
                 request.getConnectionMetaData().getRemoteSocketAddress()
                                 instanceof InetSocketAddress remote
@@ -149,7 +149,7 @@ record JettyExchange(
                         : unixSocketAddress();
         EndPoint.SslSessionData tls = endPoint().getSslSessionData();
         boolean certified = tls != null && tls.peerCertificates() != null;
-        return new Peer(address, certified ? List.of(tls.peerCertificates()) : List.of());
+        return new RequestPeer(address, certified ? List.of(tls.peerCertificates()) : List.of());
     }
 
     /** A closed TCP connection has no address either, and must not pass as this machine. */
@@ -164,16 +164,16 @@ record JettyExchange(
         return request.getConnectionMetaData().getConnection().getEndPoint();
     }
 
-    private void writeHead(Response answer) {
+    private void writeHead(ApiResponse answer) {
         response.setStatus(answer.status());
         answer.headers().forEach(response.getHeaders()::put);
     }
 
-    private void writeContent(Response.Content content) throws IOException {
+    private void writeContent(ApiResponse.Content content) throws IOException {
         switch (content) {
-            case Response.Content.Bytes(byte[] bytes) ->
+            case ApiResponse.Content.Bytes(byte[] bytes) ->
                     Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
-            case Response.Content.Stream(Response.Writer writer) -> {
+            case ApiResponse.Content.Stream(ApiResponse.Writer writer) -> {
                 OutputStream out = new BufferedOutputStream(Content.Sink.asOutputStream(response));
                 writer.write(out);
                 // A writer that fails skips this, so that the client sees a broken response.

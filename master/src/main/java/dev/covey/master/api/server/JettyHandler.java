@@ -1,7 +1,7 @@
 package dev.covey.master.api.server;
 
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.eclipse.jetty.server.Handler;
@@ -10,10 +10,10 @@ import org.eclipse.jetty.util.Callback;
 /** Runs each request that Jetty has parsed on a virtual thread. */
 final class JettyHandler extends Handler.Abstract {
 
-    private final Function<Request, Response> handler;
+    private final Function<ApiRequest, ApiResponse> handler;
     private final Executor virtualThreads;
 
-    JettyHandler(Function<Request, Response> handler, Executor virtualThreads) {
+    JettyHandler(Function<ApiRequest, ApiResponse> handler, Executor virtualThreads) {
         this.handler = handler;
         this.virtualThreads = virtualThreads;
     }

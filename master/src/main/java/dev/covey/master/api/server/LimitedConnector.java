@@ -60,8 +60,8 @@ final class LimitedConnector extends ServerConnector {
                 });
     }
 
-    /** See {@link HttpServer#sendAway}. */
-    void sendAway(Predicate<String> gone) {
+    /** See {@link EmbeddedHttpServer#disconnectNodes}. */
+    void disconnectNodes(Predicate<String> gone) {
         for (LimitedEndPoint endPoint : endPoints.values()) {
             if (endPoint.node.filter(gone).isPresent()) {
                 if (endPoint.foundGone) {

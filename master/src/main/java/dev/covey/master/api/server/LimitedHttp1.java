@@ -50,7 +50,7 @@ final class LimitedHttp1 extends HttpConnectionFactory {
 
             @Override
             public void parsedHeader(HttpField field) {
-                if (++fields > Bounds.MAX_HEADER_FIELDS) {
+                if (++fields > HttpLimits.MAX_HEADER_FIELDS) {
                     throw new HttpException.RuntimeException(
                             HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
                 }

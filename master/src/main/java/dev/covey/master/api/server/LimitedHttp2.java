@@ -46,7 +46,7 @@ final class LimitedHttp2 extends HTTP2ServerConnectionFactory {
             } else if (frame instanceof HeadersFrame headers) {
                 count(session, headers.getStreamId());
                 var fields = headers.getMetaData().getHttpFields();
-                if (fields != null && fields.size() > Bounds.MAX_HEADER_FIELDS) {
+                if (fields != null && fields.size() > HttpLimits.MAX_HEADER_FIELDS) {
                     client.evictIfAnonymous();
                 }
             }

@@ -1,6 +1,6 @@
 package dev.covey.master.api.server;
 
-import dev.covey.master.api.http.Refusals;
+import dev.covey.master.api.http.HttpErrors;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +40,7 @@ final class RequestBody extends InputStream {
             return bytes;
         } catch (IOException | RuntimeException e) {
             broken = true;
-            throw Refusals.malformed(
+            throw HttpErrors.malformed(
                     "malformed_http", "Expected the body of an HTTP request (RFC 9112).");
         }
     }

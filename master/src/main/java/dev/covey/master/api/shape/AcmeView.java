@@ -1,6 +1,6 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.master.acme.record.OrderRecord;
+import dev.covey.master.acme.record.PublicOrderHistory;
 import dev.covey.model.AcmeSettings;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +14,7 @@ public record AcmeView(
         Optional<Instant> expiresAt,
         String problem) {
     /** Combines the settings with the results of past orders. */
-    public static AcmeView of(AcmeSettings settings, OrderRecord orders) {
+    public static AcmeView of(AcmeSettings settings, PublicOrderHistory orders) {
         return new AcmeView(
                 settings.directory(),
                 settings.email(),

@@ -3,10 +3,10 @@ package dev.covey.master.api.shape;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.master.acme.record.OrderRecord;
+import dev.covey.master.acme.record.PublicOrderHistory;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.fleet.Outlook;
-import dev.covey.master.fleet.Sight;
+import dev.covey.master.fleet.LinkedClusterHealth;
+import dev.covey.master.fleet.LinkedClusterSnapshot;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -42,10 +42,10 @@ public record ClusterView(
         @OmittedIfEmpty Optional<AddressView> address,
         @OmittedIfEmpty Optional<AcmeView> acme,
         ClusterStatus status,
-        Sight.Counts counts,
+        LinkedClusterSnapshot.Counts counts,
         @OmittedIfEmpty Optional<LinkOfClusterView> link,
         @OmittedIfEmpty Optional<ElasticView> elastic) {
-    private record Summary(ClusterStatus status, Sight.Counts counts) {}
+    private record Summary(ClusterStatus status, LinkedClusterSnapshot.Counts counts) {}
 
     /**
      * Builds the view of a stored resource.
@@ -56,7 +56,7 @@ public record ClusterView(
             Resource<?, ?> resource,
             ClusterSpec spec,
             ViewContext context,
-            Optional<Outlook> health) {
+            Optional<LinkedClusterHealth> health) {
         boolean self = spec instanceof OwnClusterSpec;
         OwnClusterSpec settings =
                 spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
@@ -87,7 +87,7 @@ public record ClusterView(
                 settings.mail().map(MailView::of),
                 settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity())),
                 settings.address().map(address -> AddressView.of(address, view)),
-                settings.acme().map(acme -> AcmeView.of(acme, OrderRecord.of(context.resources()))),
+                settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 summary.status(),
                 summary.counts(),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
@@ -101,14 +101,14 @@ public record ClusterView(
                                                 context)));
     }
 
-    private static Summary summarize(RemoteCluster remote, Optional<Outlook> health) {
+    private static Summary summarize(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
         return new Summary(
                 LinkOfClusterView.status(remote, health),
-                health.flatMap(Outlook::last).map(Sight::counts).orElse(Sight.Counts.NONE));
+                health.flatMap(LinkedClusterHealth::last).map(LinkedClusterSnapshot::counts).orElse(LinkedClusterSnapshot.Counts.NONE));
     }
 
     private static Summary summarize(ElasticState state) {
-        return new Summary(state.status(), new Sight.Counts(0, state.answering(), 0, 0, 0, 0));
+        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
     }
 
     private static Summary summarize(Resource<?, ?> resource, ViewContext context) {
@@ -127,7 +127,7 @@ public record ClusterView(
                         .correct(
                                 stored,
                                 id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id)),
-                new Sight.Counts(
+                new LinkedClusterSnapshot.Counts(
                         (int) nodes.stream().filter(node -> node.spec().master()).count(),
                         (int) nodes.stream().filter(node -> node.spec().worker()).count(),
                         count(resources, Kind.INBOUND),

@@ -1,7 +1,7 @@
 package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.acme.record.DomainRecord;
+import dev.covey.master.acme.record.DomainOrderHistory;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -23,8 +23,8 @@ public record DomainView(
         String why) {
     /** Builds the view of a stored resource. */
     public static DomainView of(Resource<?, ?> resource, DomainSpec spec, ViewContext context) {
-        DomainRecord orders =
-                DomainRecord.of(
+        DomainOrderHistory orders =
+                DomainOrderHistory.of(
                         context.resources(), context.resources().require(Type.DOMAIN, resource.id()));
         boolean serves = orders.certificate().isPresent();
         return new DomainView(

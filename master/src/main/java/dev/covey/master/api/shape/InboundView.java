@@ -2,7 +2,7 @@ package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;
@@ -57,8 +57,8 @@ public record InboundView(
                 spec.shortIds(),
                 new Health(
                         status.state(), status.why(), status.observedGeneration(), status.reason()),
-                metrics.map(NodeFigures.InboundFigures::online).orElse(0),
-                metrics.map(NodeFigures.InboundFigures::bytesPerSecond).orElse(0L));
+                metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),
+                metrics.map(NodeMetrics.InboundMetrics::bytesPerSecond).orElse(0L));
     }
 
     /** Whether the inbound serves users. */

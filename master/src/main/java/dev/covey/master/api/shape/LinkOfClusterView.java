@@ -1,7 +1,7 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.master.fleet.Outlook;
-import dev.covey.master.fleet.Sight;
+import dev.covey.master.fleet.LinkedClusterHealth;
+import dev.covey.master.fleet.LinkedClusterSnapshot;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.RemoteCluster;
@@ -17,20 +17,20 @@ public record LinkOfClusterView(
         Optional<Instant> seenAt,
         Optional<Instant> awaySince) {
     /** Builds the view from the last poll, if there was one. */
-    public static LinkOfClusterView of(RemoteCluster remote, Optional<Outlook> health) {
-        Optional<Sight> last = health.flatMap(Outlook::last);
-        Optional<Outlook.Away> away = health.flatMap(Outlook::away);
+    public static LinkOfClusterView of(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
+        Optional<LinkedClusterSnapshot> last = health.flatMap(LinkedClusterHealth::last);
+        Optional<LinkedClusterHealth.Away> away = health.flatMap(LinkedClusterHealth::away);
         return new LinkOfClusterView(
                 remote.addresses().stream().map(String::valueOf).toList(),
                 last.isPresent() && away.isEmpty(),
-                last.map(Sight::at),
-                away.map(Outlook.Away::since));
+                last.map(LinkedClusterSnapshot::at),
+                away.map(LinkedClusterHealth.Away::since));
     }
 
     /** Returns the status to show for a linked cluster. */
-    public static ClusterStatus status(RemoteCluster remote, Optional<Outlook> health) {
-        Optional<Sight> last = health.flatMap(Outlook::last);
-        Optional<Outlook.Away> away = health.flatMap(Outlook::away);
+    public static ClusterStatus status(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
+        Optional<LinkedClusterSnapshot> last = health.flatMap(LinkedClusterHealth::last);
+        Optional<LinkedClusterHealth.Away> away = health.flatMap(LinkedClusterHealth::away);
         if (remote.archived()) {
             return new ClusterStatus(
                     State.ARCHIVED, "The cluster is unlinked and runs independently.", List.of());
@@ -44,7 +44,7 @@ public record LinkOfClusterView(
                                     away.get().why()),
                     List.of());
         }
-        return last.map(Sight::status)
+        return last.map(LinkedClusterSnapshot::status)
                 .orElseGet(
                         () ->
                                 new ClusterStatus(

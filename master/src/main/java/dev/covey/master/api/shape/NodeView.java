@@ -2,7 +2,7 @@ package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.rows.UsageMark;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -33,7 +33,7 @@ public record NodeView(
         NodeStatus status,
         boolean active,
         boolean voter,
-        Optional<NodeFigures> live,
+        Optional<NodeMetrics> live,
         long trafficBytes) {
     /** Builds the view of a stored resource. */
     public static NodeView of(Resource<?, ?> resource, NodeSpec spec, ViewContext context) {

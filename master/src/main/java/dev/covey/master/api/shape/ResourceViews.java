@@ -1,6 +1,6 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.master.fleet.Sights;
+import dev.covey.master.fleet.LinkedClusterCache;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.CloudSpec;
@@ -26,7 +26,7 @@ import dev.covey.model.TokenSpec;
 import dev.covey.model.UserSpec;
 
 /** Selects the API view for each kind of resource. A kind without a view does not compile. */
-public record ResourceViews(Sights linkedClusters) implements ViewContext.Factory {
+public record ResourceViews(LinkedClusterCache linkedClusters) implements ViewContext.Factory {
     @Override
     public Record view(Resource<?, ?> resource, ViewContext context) {
         ResourceSpec stored = resource.spec();

@@ -2,7 +2,7 @@ package dev.covey.master.api.shape;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.rows.Counter;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
@@ -28,7 +28,7 @@ public record UserView(
         UserStatus status) {
     /** Builds the view of a stored resource. */
     public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
-        Counter counter = Counter.of(context.resources().view(), spec.number());
+        UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
         var initial = spec.enabled() ? UserStatus.State.ACTIVE : UserStatus.State.DISABLED;
         return new UserView(
                 ResourceHeader.of(resource),

@@ -1,7 +1,7 @@
 package dev.covey.master.api.shape;
 
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.telemetry.Telemetry;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.telemetry.ClusterMetrics;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -18,26 +18,26 @@ public final class ViewContext {
     }
 
     private final Resources resources;
-    private final Live live;
+    private final LiveState live;
     private final Supplier<QuorumState> quorumSource;
     private @Nullable QuorumState quorum;
     private @Nullable Set<Long> onlineUsers;
 
     /** Creates a context for a revision that a quorum has confirmed. */
-    public ViewContext(Resources resources, Live live) {
+    public ViewContext(Resources resources, LiveState live) {
         this(resources, live, () -> new QuorumState(live.quorum().view(), true));
     }
 
     /** Creates a context for a read; an unconfirmed one shows no active master. */
-    public ViewContext(Reading reading, Live live) {
+    public ViewContext(ReadResult result, LiveState live) {
         this(
-                reading.resources(),
+                result.resources(),
                 live,
-                () -> new QuorumState(live.quorum().view(), reading.confirmed()));
+                () -> new QuorumState(live.quorum().view(), result.confirmed()));
     }
 
     /** Creates a context that asks for the quorum's state at most once. */
-    public ViewContext(Resources resources, Live live, Supplier<QuorumState> quorumSource) {
+    public ViewContext(Resources resources, LiveState live, Supplier<QuorumState> quorumSource) {
         this.resources = resources;
         this.live = live;
         this.quorumSource = quorumSource;
@@ -57,8 +57,8 @@ public final class ViewContext {
         return resources;
     }
 
-    public Telemetry metrics() {
-        return live.telemetry();
+    public ClusterMetrics metrics() {
+        return live.metrics();
     }
 
     public String caDigest() {

@@ -1,14 +1,14 @@
 package dev.covey.master.api.system;
 
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.api.read.Reading;
-import dev.covey.master.api.shape.Live;
-import dev.covey.master.rows.Recovery;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.api.shape.LiveState;
+import dev.covey.master.rows.RecoveryRecord;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.StoreView;
@@ -24,27 +24,27 @@ import java.util.Optional;
 public final class EpochEndpoint {
 
     private final String self;
-    private final Reader reader;
-    private final Live live;
+    private final StoreReader reader;
+    private final LiveState live;
 
     /**
      * Creates the endpoint.
      *
      * @param self this master's node id
      */
-    public EpochEndpoint(String self, Reader reader, Live live) {
+    public EpochEndpoint(String self, StoreReader reader, LiveState live) {
         this.self = self;
         this.reader = reader;
         this.live = live;
     }
 
     /** Returns the endpoint. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/v1/epoch",
-                        Access.PUBLIC,
-                        Doc.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
                                 "system",
                                 "Returns the incarnation, term and revision of this master's copy"
                                         + " of the database.",
@@ -52,29 +52,29 @@ public final class EpochEndpoint {
                         this::show));
     }
 
-    private Response show(Call call) {
-        Reading reading = reader.reading(call.request());
-        StoreView view = reading.resources().view();
+    private ApiResponse show(ApiCall call) {
+        ReadResult result = reader.reading(call.request());
+        StoreView view = result.resources().view();
         QuorumView group = live.quorum().view();
-        return reading.mark(
-                Response.json(
+        return result.mark(
+                ApiResponse.json(
                         new EpochView(
                                 self,
                                 view.incarnation(),
-                                reading.staleSeconds().isEmpty(),
+                                result.staleSeconds().isEmpty(),
                                 group.leader().orElse(""),
                                 group.term(),
                                 view.revision(),
                                 ClusterTime.read(view),
-                                Recovery.all(view).stream().map(EpochEndpoint::summary).toList())));
+                                RecoveryRecord.all(view).stream().map(EpochEndpoint::summary).toList())));
     }
 
-    private static PastRecovery summary(Recovery recovery) {
+    private static PastRecovery summary(RecoveryRecord recovery) {
         return new PastRecovery(
                 recovery.incarnation(),
                 recovery.at(),
                 recovery.survivor(),
-                recovery.lost().stream().map(Recovery.Lost::id).toList(),
+                recovery.lost().stream().map(RecoveryRecord.Lost::id).toList(),
                 recovery.had());
     }
 
@@ -91,5 +91,5 @@ public final class EpochEndpoint {
 
     /** One forced recovery. */
     record PastRecovery(
-            long incarnation, Instant at, String survivor, List<String> lost, Recovery.Had had) {}
+            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {}
 }

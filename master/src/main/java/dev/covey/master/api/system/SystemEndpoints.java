@@ -1,13 +1,13 @@
 package dev.covey.master.api.system;
 
 import dev.covey.model.HostPort;
-import dev.covey.master.api.door.Access;
-import dev.covey.master.api.door.Call;
-import dev.covey.master.api.door.Doc;
-import dev.covey.master.api.door.Endpoint;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.read.Reader;
-import dev.covey.master.api.shape.Live;
+import dev.covey.master.api.door.AccessLevel;
+import dev.covey.master.api.door.ApiCall;
+import dev.covey.master.api.door.EndpointDoc;
+import dev.covey.master.api.door.ApiEndpoint;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.shape.LiveState;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.QuorumView;
@@ -27,9 +27,9 @@ public final class SystemEndpoints {
     private static final String PACKAGES = "/package";
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    private final Reader reader;
-    private final Live live;
-    private final Gauges gauges;
+    private final StoreReader reader;
+    private final LiveState live;
+    private final MasterMetricsExporter exporter;
     private final PackageSource packages;
     private final Supplier<HostPort> here;
 
@@ -39,47 +39,47 @@ public final class SystemEndpoints {
      * @param here this master's public HTTPS address
      */
     public SystemEndpoints(
-            Reader reader,
-            Live live,
-            Gauges gauges,
+            StoreReader reader,
+            LiveState live,
+            MasterMetricsExporter exporter,
             PackageSource packages,
             Supplier<HostPort> here) {
         this.reader = reader;
         this.live = live;
-        this.gauges = gauges;
+        this.exporter = exporter;
         this.packages = packages;
         this.here = here;
     }
 
     /** Returns the endpoints. */
-    public List<Endpoint> endpoints() {
+    public List<ApiEndpoint> endpoints() {
         return List.of(
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/healthz",
-                        Access.PUBLIC,
-                        Doc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
-                        call -> Response.json(new HealthView("ok"))),
-                Endpoint.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
+                        call -> ApiResponse.json(new HealthView("ok"))),
+                ApiEndpoint.reads(
                         "/readyz",
-                        Access.PUBLIC,
-                        Doc.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Reports whether this master is ready to serve requests.",
                                 ReadinessView.class),
                         this::ready),
-                Endpoint.reads(
+                ApiEndpoint.reads(
                         "/metrics",
-                        Access.NEARBY,
-                        Doc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
+                        AccessLevel.NEARBY,
+                        EndpointDoc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
                         call ->
-                                Response.of(
+                                ApiResponse.of(
                                         200,
-                                        Gauges.TYPE,
-                                        gauges.text().getBytes(StandardCharsets.UTF_8))),
-                Endpoint.reads(
+                                        MasterMetricsExporter.TYPE,
+                                        exporter.text().getBytes(StandardCharsets.UTF_8))),
+                ApiEndpoint.reads(
                         "/install.sh",
-                        Access.PUBLIC,
-                        Doc.reads(
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
                                 TAG,
                                 "Returns the script that installs Covey on a new server.",
                                 TEXT),
@@ -88,16 +88,16 @@ public final class SystemEndpoints {
                 archive("arm64"));
     }
 
-    private Endpoint archive(String architecture) {
-        return Endpoint.reads(
+    private ApiEndpoint archive(String architecture) {
+        return ApiEndpoint.reads(
                 PACKAGES + "/covey-linux-" + architecture + ".tar.gz",
-                Access.PUBLIC,
-                Doc.reads(TAG, "Downloads the Covey package.", "application/gzip"),
+                AccessLevel.PUBLIC,
+                EndpointDoc.reads(TAG, "Downloads the Covey package.", "application/gzip"),
                 call -> send(packages.archive(architecture)));
     }
 
     /** 200 on a master that can read and forward writes; with {@code active} on the active one. */
-    private Response ready(Call call) {
+    private ApiResponse ready(ApiCall call) {
         LeadershipState state = live.leadership().leadershipState();
         QuorumView view = live.quorum().view();
         boolean quorum = reader.fresh().isPresent();
@@ -109,18 +109,18 @@ public final class SystemEndpoints {
                         view.leader().orElse(""),
                         quorum,
                         state.role().name().toLowerCase(Locale.ROOT));
-        return Response.json(ready ? 200 : 503, body);
+        return ApiResponse.json(ready ? 200 : 503, body);
     }
 
-    private Response script(Call call) {
+    private ApiResponse script(ApiCall call) {
         String script = packages.installScript("https://" + here.get() + PACKAGES);
-        return Response.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
+        return ApiResponse.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Response send(PackageSource.Archive archive) {
+    private static ApiResponse send(PackageSource.Archive archive) {
         try {
             long size = Files.size(archive.file());
-            return Response.stream("application/gzip", out -> copy(archive, out))
+            return ApiResponse.stream("application/gzip", out -> copy(archive, out))
                     .with("Content-Length", String.valueOf(size))
                     .with("ETag", "\"" + archive.sha256() + "\"");
         } catch (IOException e) {

@@ -1,9 +1,9 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -36,22 +36,22 @@ public record ChangeAdmin(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<AdminSpec, NoStatus> old = moment.resources().find(Type.ADMIN, admin);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        CommandPreconditions.revision(old, revision);
         AdminSpec was = old.spec();
         AdminSpec spec =
                 new AdminSpec(
                         role.orElse(was.role()), was.passwordHash(), was.mustChangePassword());
         ResourceMeta meta = old.meta().named(name.orElse(old.name()));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (spec.equals(was) && meta.equals(old.meta())) {
-            return Drafted.of(builder, old.key(), "nothing");
+            return CommandPlan.of(builder, old.key(), "nothing");
         }
         if (spec.role() != AccessRole.ADMIN) {
-            Admins.notTheLast(builder, moment, old);
+            AdminRules.notTheLast(builder, context, old);
         }
         builder.update(old, meta.next(), spec);
-        return Drafted.of(builder, old.key(), "name " + meta.name() + ", role " + spec.role());
+        return CommandPlan.of(builder, old.key(), "name " + meta.name() + ", role " + spec.role());
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -26,9 +26,9 @@ public record CloseSession(String id) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        TransactionBuilder builder = moment.draft();
-        moment.resources().get(Type.SESSION, id).ifPresent(builder::delete);
-        return Drafted.of(builder, new Key(Kind.SESSION, id), "signed out");
+    public CommandPlan plan(CommandContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        context.resources().get(Type.SESSION, id).ifPresent(builder::delete);
+        return CommandPlan.of(builder, new Key(Kind.SESSION, id), "signed out");
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -28,10 +28,10 @@ public record CreateAdmin(String name, AccessRole role, String passwordHash, boo
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        ResourceMeta meta = moment.fresh(name);
-        return Drafted.of(
-                moment.draft().create(meta, new AdminSpec(role, passwordHash, mustChange)),
+    public CommandPlan plan(CommandContext context) {
+        ResourceMeta meta = context.newMeta(name);
+        return CommandPlan.of(
+                context.newTransaction().create(meta, new AdminSpec(role, passwordHash, mustChange)),
                 new Key(Kind.ADMIN, meta.id()),
                 "name " + name + ", role " + role);
     }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
@@ -41,7 +41,7 @@ public record CreateJoinString(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         FieldChecks.that(
                 life.compareTo(SHORTEST) >= 0 && life.compareTo(LONGEST) <= 0,
                 "ttlSeconds",
@@ -55,18 +55,18 @@ public record CreateJoinString(
         if (!cidr.isEmpty()) {
             CidrBlock.parse(cidr);
         }
-        Expect.unlocked(moment.resources());
-        JoinSecret secret = JoinSecret.generate(moment.ids()::secret);
-        String id = moment.ids().id();
-        ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), moment.now());
+        CommandPreconditions.unlocked(context.resources());
+        JoinSecret secret = JoinSecret.generate(context.ids()::secret);
+        String id = context.ids().id();
+        ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now());
         JoinStringSpec spec =
                 new JoinStringSpec(
-                        roles, secret.hash(), moment.now().plus(life), uses, cidr, admission);
-        return Drafted.of(
-                        moment.draft().create(meta, spec),
+                        roles, secret.hash(), context.now().plus(life), uses, cidr, admission);
+        return CommandPlan.of(
+                        context.newTransaction().create(meta, spec),
                         new Key(Kind.JOIN_STRING, id),
                         "roles %s, uses %d%s"
                                 .formatted(roles, uses, spec.approval() ? ", by approval" : ""))
-                .showing(secret.text());
+                .withSecret(secret.text());
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.SecretIndex;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -35,22 +35,22 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         expiresAt.ifPresent(
-                at -> FieldChecks.that(at.isAfter(moment.now()), "expiresAt", "in the future", at));
-        if (moment.resources().list(Type.TOKEN).size() >= MOST) {
+                at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
+        if (context.resources().list(Type.TOKEN).size() >= MOST) {
             throw new ProblemException(
                     new Problem.LimitReached(
                             "too_many_tokens",
                             "Expected fewer than " + MOST + " tokens. Delete some first."));
         }
-        String token = new BearerTokens(moment.ids()::secret).api();
-        ResourceMeta meta = moment.fresh(name);
+        String token = new BearerTokens(context.ids()::secret).api();
+        ResourceMeta meta = context.newMeta(name);
         String hash = BearerTokens.hash(token);
-        TransactionBuilder builder = moment.draft();
-        builder.create(meta, new TokenSpec(role, hash, moment.actor().name(), expiresAt));
+        TransactionBuilder builder = context.newTransaction();
+        builder.create(meta, new TokenSpec(role, hash, context.actor().name(), expiresAt));
         builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
-        return Drafted.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
-                .showing(token);
+        return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+                .withSecret(token);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -31,13 +31,13 @@ public record DeleteAdmin(String admin, OptionalLong revision) implements Comman
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<AdminSpec, NoStatus> old = moment.resources().find(Type.ADMIN, admin);
-        Expect.revision(old, revision);
-        TransactionBuilder builder = moment.draft();
-        Admins.notTheLast(builder, moment, old);
+    public CommandPlan plan(CommandContext context) {
+        Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        CommandPreconditions.revision(old, revision);
+        TransactionBuilder builder = context.newTransaction();
+        AdminRules.notTheLast(builder, context, old);
         builder.delete(old);
-        Admins.endSessions(builder, moment, old.id(), "");
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        AdminRules.endSessions(builder, context, old.id(), "");
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

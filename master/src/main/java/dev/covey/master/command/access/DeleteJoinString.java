@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
@@ -27,9 +27,9 @@ public record DeleteJoinString(String joinString) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<JoinStringSpec, JoinStringStatus> old =
-                moment.resources().find(Type.JOIN_STRING, joinString);
-        return Drafted.of(moment.draft().delete(old), old.key(), "name " + old.name());
+                context.resources().find(Type.JOIN_STRING, joinString);
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

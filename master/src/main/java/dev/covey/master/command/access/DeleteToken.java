@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.SecretIndex;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -28,10 +28,10 @@ public record DeleteToken(String token) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<TokenSpec, NoStatus> old = moment.resources().find(Type.TOKEN, token);
-        return Drafted.of(
-                moment.draft().delete(old).delete(SecretIndex.TOKEN.row(old.spec().tokenHash())),
+    public CommandPlan plan(CommandContext context) {
+        Resource<TokenSpec, NoStatus> old = context.resources().find(Type.TOKEN, token);
+        return CommandPlan.of(
+                context.newTransaction().delete(old).delete(SecretIndex.TOKEN.row(old.spec().tokenHash())),
                 old.key(),
                 "name " + old.name());
     }

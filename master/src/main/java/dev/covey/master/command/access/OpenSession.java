@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -27,7 +27,7 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
     /** How long a session lasts. */
     public static final Duration LIFE = Duration.ofHours(24);
 
-    private static final int MOST_CLEARED = 50;
+    private static final int MAX_CLEARED = 50;
 
     @Override
     public Kind kind() {
@@ -40,18 +40,18 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Instant expires = moment.now().plus(LIFE);
-        TransactionBuilder builder = moment.draft();
+    public CommandPlan plan(CommandContext context) {
+        Instant expires = context.now().plus(LIFE);
+        TransactionBuilder builder = context.newTransaction();
         builder.expect(admin.key().specRow(), admin.revision());
         builder.create(
-                ResourceMeta.first(id, admin.name(), moment.now()),
+                ResourceMeta.first(id, admin.name(), context.now()),
                 new SessionSpec(admin.id(), csrfHash, expires));
-        moment.resources().list(Type.SESSION).stream()
-                .filter(s -> !s.spec().expiresAt().isAfter(moment.now()) && !s.id().equals(id))
-                .limit(MOST_CLEARED)
+        context.resources().list(Type.SESSION).stream()
+                .filter(s -> !s.spec().expiresAt().isAfter(context.now()) && !s.id().equals(id))
+                .limit(MAX_CLEARED)
                 .forEach(builder::delete);
-        return Drafted.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
+        return CommandPlan.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
     }
 
     /** Omits the hashes. */

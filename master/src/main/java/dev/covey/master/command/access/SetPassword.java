@@ -1,8 +1,8 @@
 package dev.covey.master.command.access;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -33,12 +33,12 @@ public record SetPassword(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<AdminSpec, NoStatus> old = moment.resources().find(Type.ADMIN, admin);
-        TransactionBuilder builder = moment.draft();
+    public CommandPlan plan(CommandContext context) {
+        Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        TransactionBuilder builder = context.newTransaction();
         builder.update(old, new AdminSpec(old.spec().role(), passwordHash, mustChange));
-        Admins.endSessions(builder, moment, old.id(), keep.orElse(""));
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 
     /** Omits the hash. */

@@ -1,10 +1,10 @@
 package dev.covey.master.command.domain;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.instances.EntrancePorts;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.instances.ListenerPortCheck;
 import dev.covey.master.rows.DomainAccount;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -40,16 +40,16 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<ClusterSpec, ClusterStatus> of =
-                moment.resources().require(Type.CLUSTER, domain.cluster());
+                context.resources().require(Type.CLUSTER, domain.cluster());
         ElasticSpec elastic =
                 of.spec()
                         .elastic()
                         .filter(ElasticSpec::usesWorkerBalancers)
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "not_on_workers",
                                                 "Expected an elastic cluster that is load-balanced"
                                                     + " by workers: a cloud's load balancer has its"
@@ -59,21 +59,21 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                 spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
                         && spec.port().orElseThrow() == HTTP;
         if (domain.acme().isPresent() && !answers) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "no_http",
                     "Expected HTTP on port 80 for the ACME challenge, but cluster '%s' has port %d. Provide a certificate with --cert and --key."
                             .formatted(of.name(), spec.port().orElseThrow()));
         }
-        EntrancePorts.mustBeFree(moment.resources(), of.id(), elastic, true);
+        ListenerPortCheck.mustBeFree(context.resources(), of.id(), elastic, true);
         TransactionBuilder builder =
-                moment.draft()
+                context.newTransaction()
                         .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                         .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
-                        .create(ResourceMeta.first(id, name, moment.now()), domain);
-        if (DomainAccount.of(moment.resources().view()).isEmpty()) {
+                        .create(ResourceMeta.first(id, name, context.now()), domain);
+        if (DomainAccount.of(context.resources().view()).isEmpty()) {
             account.ifPresent(made -> builder.expect(DomainAccount.ROW, 0).put(made.put()));
         }
-        return Drafted.of(
+        return CommandPlan.of(
                 builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.domain;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -33,12 +33,12 @@ public record RemoveDomain(String cluster, String name, OptionalLong revision) i
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<DomainSpec, NoStatus> old = moment.resources().find(Type.DOMAIN, name);
+    public CommandPlan plan(CommandContext context) {
+        Resource<DomainSpec, NoStatus> old = context.resources().find(Type.DOMAIN, name);
         if (!old.spec().cluster().equals(cluster)) {
             throw new ProblemException(new Problem.NotFound(Kind.DOMAIN, name));
         }
-        Expect.revision(old, revision);
-        return Drafted.of(moment.draft().delete(old), old.key(), "name " + old.name());
+        CommandPreconditions.revision(old, revision);
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -26,7 +26,7 @@ import java.util.Set;
 public record AddMaster(String node, String operation) implements Command {
 
     /** The maximum size of the Raft group. */
-    private static final int MOST_MASTERS = 15;
+    private static final int MAX_MASTERS = 15;
 
     @Override
     public Kind kind() {
@@ -39,11 +39,11 @@ public record AddMaster(String node, String operation) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resources resources = moment.resources();
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
         Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
-        Expect.unlocked(resources, operation);
-        TransactionBuilder builder = moment.draft();
+        CommandPreconditions.unlocked(resources, operation);
+        TransactionBuilder builder = context.newTransaction();
         if (!old.spec().master()) {
             check(resources, old);
             Set<NodeRole> roles = new HashSet<>(old.spec().roles());
@@ -53,7 +53,7 @@ public record AddMaster(String node, String operation) implements Command {
         } else if (old.spec().observer()) {
             builder.update(old, old.meta().next(), old.spec().withRoles(voting(old.spec())));
         }
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 
     /** Returns the node's roles without the observer role. */
@@ -65,23 +65,23 @@ public record AddMaster(String node, String operation) implements Command {
 
     private static void check(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().witness()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "witness",
                     "Expected a worker to become a master, but '%s' is a witness. Choose another."
                             .formatted(node.name()));
         }
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "node_not_ready",
                     "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
                                     .formatted(node.name())
                             + " first; see 'covey nodes'.");
         }
         long masters = resources.list(Type.NODE).stream().filter(n -> n.spec().master()).count();
-        if (masters >= MOST_MASTERS) {
-            throw Expect.conflict(
+        if (masters >= MAX_MASTERS) {
+            throw CommandPreconditions.conflict(
                     "quorum_full",
-                    "Expected at most %d masters. Remove one first.".formatted(MOST_MASTERS));
+                    "Expected at most %d masters. Remove one first.".formatted(MAX_MASTERS));
         }
     }
 }

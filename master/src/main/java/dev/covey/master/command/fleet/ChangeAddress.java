@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
@@ -36,16 +36,16 @@ public record ChangeAddress(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().require(Type.OWN_CLUSTER, cluster);
-        Expect.revision(old, revision);
+                context.resources().require(Type.OWN_CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
         StableAddress next = change.apply(old.spec().stableAddress());
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!next.equals(old.spec().stableAddress())) {
             builder.update(old, old.spec().with(next));
         }
         String audited = next.hosts().isEmpty() ? "none" : String.join(", ", next.hosts());
-        return Drafted.of(builder, old.key(), audited);
+        return CommandPlan.of(builder, old.key(), audited);
     }
 }

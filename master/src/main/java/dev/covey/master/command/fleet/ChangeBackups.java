@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.BackupSchedule.BucketAccess;
 import dev.covey.model.ClusterStatus;
@@ -23,13 +23,13 @@ import java.util.Optional;
  *
  * @param cluster id
  */
-public record ChangeBackups(String cluster, Wish wish, Seals seals) implements Command {
+public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) implements Command {
 
     private static final int DAILY = 24;
     private static final int WEEK = 7;
 
     /** The requested settings. {@code toString} omits the secrets. */
-    public record Wish(
+    public record Settings(
             Optional<String> to,
             Optional<Integer> everyHours,
             Optional<Integer> keep,
@@ -64,13 +64,13 @@ public record ChangeBackups(String cluster, Wish wish, Seals seals) implements C
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().require(Type.OWN_CLUSTER, cluster);
-        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), moment.now());
+                context.resources().require(Type.OWN_CLUSTER, cluster);
+        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
         OwnClusterSpec spec = old.spec().with(schedule);
-        return Drafted.of(
-                moment.draft().update(old, spec),
+        return CommandPlan.of(
+                context.newTransaction().update(old, spec),
                 old.key(),
                 "to %s every %d h".formatted(schedule.to(), schedule.everyHours()));
     }

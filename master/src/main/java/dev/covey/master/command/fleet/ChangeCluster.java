@@ -1,10 +1,10 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
@@ -31,7 +31,7 @@ public record ChangeCluster(
         Optional<String> profileTitle,
         Optional<String> supportUrl,
         Optional<Long> electionTimeoutMillis,
-        Labels labels)
+        LabelPatch labels)
         implements Command {
 
     @Override
@@ -45,9 +45,9 @@ public record ChangeCluster(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
         ClusterSpec was = old.spec();
         ClusterSpec spec =
                 switch (was) {
@@ -59,10 +59,10 @@ public record ChangeCluster(
                     case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
                 };
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(was) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
-        return Drafted.of(builder, old.key(), "name " + next.name());
+        return CommandPlan.of(builder, old.key(), "name " + next.name());
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -34,23 +34,23 @@ public record ChangeNode(String node, OptionalLong revision, NodeInput input) im
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> old = moment.resources().find(Type.NODE, node);
-        Expect.revision(old, revision);
-        Expect.unlocked(moment.resources());
+    public CommandPlan plan(CommandContext context) {
+        Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
         NodeSpec spec = input.of(old.spec());
         if (!spec.links().equals(old.spec().links())) {
-            Place.mustBeFree(moment.resources(), old.id(), spec);
+            NodeAddressCheck.mustBeFree(context.resources(), old.id(), spec);
         }
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
         if (!spec.links().equals(old.spec().links())) {
             builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
-        return Drafted.of(
+        return CommandPlan.of(
                 builder,
                 old.key(),
                 "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));

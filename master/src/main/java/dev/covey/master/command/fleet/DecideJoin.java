@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.EventSpec;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinRequest.Decision;
@@ -36,36 +36,36 @@ public record DecideJoin(String joinString, String request, boolean approved) im
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<JoinStringSpec, JoinStringStatus> string =
-                moment.resources().find(Type.JOIN_STRING, joinString);
+                context.resources().find(Type.JOIN_STRING, joinString);
         JoinStringStatus status = string.status().orElse(JoinStringStatus.NONE);
         JoinRequest asked =
                 status.requests().stream()
-                        .filter(r -> r.id().equals(request) && r.isValidAt(moment.now()))
+                        .filter(r -> r.id().equals(request) && r.isValidAt(context.now()))
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "not_waiting",
                                                 "Expected a pending join request, but the machine"
                                                     + " has joined or the request has expired. See"
                                                     + " 'covey join-info --pending'."));
         Decision decision = approved ? Decision.APPROVED : Decision.REJECTED;
         String detail = "name %s, from %s".formatted(asked.title(), asked.from());
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (asked.decision() == decision) {
-            return Drafted.of(builder, string.key(), detail);
+            return CommandPlan.of(builder, string.key(), detail);
         }
-        String by = moment.actor().name();
+        String by = context.actor().name();
         List<JoinRequest> requests =
                 status.requests().stream()
                         .map(r -> r.equals(asked) ? r.decided(decision, by) : r)
                         .toList();
         builder.status(string.key(), status.withRequests(requests));
         builder.event(
-                TimeOrderedIds.id(moment.now(), moment.ids()),
-                moment.now(),
+                TimeOrderedIds.id(context.now(), context.ids()),
+                context.now(),
                 new EventSpec(
                         EventSpec.Severity.NOTICE,
                         approved ? "join_approved" : "join_rejected",
@@ -76,6 +76,6 @@ public record DecideJoin(String joinString, String request, boolean approved) im
                                         approved ? "approves" : "rejects",
                                         asked.title(),
                                         asked.from())));
-        return Drafted.of(builder, string.key(), detail);
+        return CommandPlan.of(builder, string.key(), detail);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -29,7 +29,7 @@ import java.util.OptionalLong;
  */
 public record DeleteNode(String node, OptionalLong revision) implements Command {
 
-    private static final int MOST_AT_ONCE = 30;
+    private static final int MAX_AT_ONCE = 30;
 
     @Override
     public Kind kind() {
@@ -42,24 +42,24 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resources resources = moment.resources();
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
         Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
-        Expect.revision(old, revision);
+        CommandPreconditions.revision(old, revision);
         check(resources, old, "");
         checkEmpty(resources, old);
         List<Resource<InboundSpec, InboundStatus>> inbounds = inbounds(resources, old.id());
-        TransactionBuilder builder = moment.draft();
-        inbounds.stream().limit(MOST_AT_ONCE).forEach(builder::delete);
+        TransactionBuilder builder = context.newTransaction();
+        inbounds.stream().limit(MAX_AT_ONCE).forEach(builder::delete);
         String detail = "name " + old.name() + ", inbounds " + inbounds.size();
-        if (inbounds.size() > MOST_AT_ONCE) {
-            return Drafted.of(builder, old.key(), detail).part();
+        if (inbounds.size() > MAX_AT_ONCE) {
+            return CommandPlan.of(builder, old.key(), detail).partial();
         }
         builder.delete(old)
                 .expectUnchanged(Key.specPrefix(Kind.INBOUND))
                 .expectUnchanged(Key.statusPrefix(Kind.INSTANCE))
                 .expectUnchanged(Key.specPrefix(Kind.NODE));
-        return Drafted.of(builder, old.key(), detail);
+        return CommandPlan.of(builder, old.key(), detail);
     }
 
     /**
@@ -69,12 +69,12 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
      */
     public static void check(
             Resources resources, Resource<NodeSpec, NodeStatus> node, String operation) {
-        Expect.unlocked(resources, operation);
+        CommandPreconditions.unlocked(resources, operation);
         boolean another =
                 resources.list(Type.NODE).stream()
                         .anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
         if (node.spec().master() && !another) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "last_master",
                     "Expected another master to remain, but '"
                             + node.name()
@@ -84,7 +84,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
 
     /** Refuses a node that still has instances, or a load balancer in the middle of a drain. */
     public static void checkEmpty(Resources resources, Resource<NodeSpec, NodeStatus> node) {
-        guests(resources, node);
+        checkNoInstances(resources, node);
         boolean draining =
                 resources.list(Type.LOAD_BALANCER).stream()
                         .map(Resource::spec)
@@ -92,7 +92,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
                         .anyMatch(b -> b.isIn(Phase.WITHDRAWN) || b.isIn(Phase.CLOSING));
         if (draining
                 && node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "balancer_draining",
                     "Expected no requests on '%s', but a load balancer there is still draining. Try again when 'covey loadbalancer list' shows it as stopped."
                             .formatted(node.name()));
@@ -103,7 +103,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
      * Rejects a node that still has instances. Standalone ones must be deleted explicitly; those of
      * elastic clusters move when the node is drained.
      */
-    private static void guests(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+    private static void checkNoInstances(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         List<Resource<InstanceSpec, InstanceStatus>> all =
                 resources.list(Type.INSTANCE).stream()
                         .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
@@ -115,13 +115,13 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
                         .sorted()
                         .toList();
         if (guests.size() < all.size()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "has_instances",
                     "Expected no instance on '%1$s', but it runs instances of elastic clusters. Run 'covey node drain %1$s' and try again after they have moved."
                             .formatted(node.name()));
         }
         if (!guests.isEmpty()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "has_instances",
                     "Expected no instance on '%s', but there are: %s. Delete them first."
                             .formatted(node.name(), String.join(", ", guests)));

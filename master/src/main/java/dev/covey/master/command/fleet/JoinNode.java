@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Key;
@@ -28,15 +28,15 @@ import java.util.Optional;
  *
  * @param secretId id of the join string
  */
-public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) implements Command {
+public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joiner) implements Command {
 
     /** The message for a machine that awaits approval. */
     public static final String AWAITED =
             "Expected an administrator to approve this machine, but the request is still pending."
                     + " The machine retries automatically.";
 
-    private static final int MOST_NODES = 5000;
-    private static final int MOST_NAMES_TRIED = 100;
+    private static final int MAX_NODES = 5000;
+    private static final int MAX_NAMES_TRIED = 100;
 
     @Override
     public Kind kind() {
@@ -50,21 +50,21 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
 
     /** Joins run one at a time, because each reads and changes the node list. */
     @Override
-    public Optional<String> lane() {
+    public Optional<String> serializationKey() {
         return Optional.of("join");
     }
 
     /** Returns all obstacles to the join. A caller without a valid join string learns only that. */
-    public List<Problem> faults(Moment moment) {
-        Resources resources = moment.resources();
+    public List<Problem> faults(CommandContext context) {
+        Resources resources = context.resources();
         List<Problem> faults = new ArrayList<>();
-        note(faults, () -> invitation(moment));
+        note(faults, () -> invitation(context));
         if (faults.isEmpty()) {
-            Invitation invitation = invitation(moment);
-            note(faults, () -> invitation.mustWait(joiner, moment.now()));
-            note(faults, () -> Expect.unlocked(resources));
-            note(faults, () -> checkPlace(resources, invitation));
-            note(faults, () -> checkName(resources, invitation));
+            ValidatedJoinString string = invitation(context);
+            note(faults, () -> string.mustWait(joiner, context.now()));
+            note(faults, () -> CommandPreconditions.unlocked(resources));
+            note(faults, () -> checkPlace(resources, string));
+            note(faults, () -> checkName(resources, string));
         }
         return faults;
     }
@@ -77,56 +77,56 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
         }
     }
 
-    private Invitation invitation(Moment moment) {
-        return Invitation.of(moment, secretId, attempt, joiner);
+    private ValidatedJoinString invitation(CommandContext context) {
+        return ValidatedJoinString.of(context, secretId, attempt, joiner);
     }
 
     /** Throws unless the join string is valid for this machine. */
-    public void checkInvited(Moment moment) {
-        var _ = invitation(moment);
+    public void checkInvited(CommandContext context) {
+        var _ = invitation(context);
     }
 
     /** Returns whether approval is needed, and any existing request. Throws if it was rejected. */
-    public Waiting waiting(Moment moment) {
-        Invitation invitation = invitation(moment);
-        return new Waiting(
-                invitation.mustWait(joiner, moment.now()),
-                invitation.request(joiner, moment.now()));
+    public ApprovalState waiting(CommandContext context) {
+        ValidatedJoinString string = invitation(context);
+        return new ApprovalState(
+                string.mustWait(joiner, context.now()),
+                string.request(joiner, context.now()));
     }
 
     /** The approval state of a joining machine. */
-    public record Waiting(boolean required, Optional<JoinRequest> request) {}
+    public record ApprovalState(boolean required, Optional<JoinRequest> request) {}
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resources resources = moment.resources();
-        Invitation invitation = invitation(moment);
-        if (invitation.mustWait(joiner, moment.now())) {
-            throw Expect.conflict("approval_awaited", AWAITED);
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        ValidatedJoinString string = invitation(context);
+        if (string.mustWait(joiner, context.now())) {
+            throw CommandPreconditions.conflict("approval_awaited", AWAITED);
         }
-        Expect.unlocked(resources);
-        checkPlace(resources, invitation);
-        checkName(resources, invitation);
-        TransactionBuilder builder = moment.draft();
-        ResourceMeta meta = node(moment, invitation, builder);
-        JoinStringStatus status = invitation.status().with(meta.id());
+        CommandPreconditions.unlocked(resources);
+        checkPlace(resources, string);
+        checkName(resources, string);
+        TransactionBuilder builder = context.newTransaction();
+        ResourceMeta meta = node(context, string, builder);
+        JoinStringStatus status = string.status().with(meta.id());
         builder.status(
-                invitation.string().key(),
+                string.string().key(),
                 status.withRequests(
                         status.requests().stream()
                                 .filter(r -> !r.keyPin().equals(joiner.keyPin()))
                                 .toList()));
         builder.expectUnchanged(Key.specPrefix(Kind.NODE));
-        return Drafted.of(
+        return CommandPlan.of(
                 builder,
                 new Key(Kind.NODE, meta.id()),
-                "name " + meta.name() + ", join string " + invitation.string().name());
+                "name " + meta.name() + ", join string " + string.string().name());
     }
 
-    private ResourceMeta node(Moment moment, Invitation invitation, TransactionBuilder builder) {
-        Optional<Resource<NodeSpec, NodeStatus>> earlier = invitation.earlier();
+    private ResourceMeta node(CommandContext context, ValidatedJoinString string, TransactionBuilder builder) {
+        Optional<Resource<NodeSpec, NodeStatus>> earlier = string.earlier();
         if (earlier.isEmpty()) {
-            ResourceMeta meta = ResourceMeta.first(joiner.id(), freeName(moment.resources()), moment.now());
+            ResourceMeta meta = ResourceMeta.first(joiner.id(), freeName(context.resources()), context.now());
             builder.create(meta, joiner.spec());
             return meta;
         }
@@ -144,7 +144,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
                                         node.key(),
                                         new NodeStatus(
                                                 s.state(),
-                                                moment.now(),
+                                                context.now(),
                                                 s.why(),
                                                 s.version(),
                                                 s.warnings())));
@@ -152,30 +152,30 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
     }
 
     /** Refuses an address that another node has, unless the machines are told apart by ports. */
-    private void checkPlace(Resources resources, Invitation invitation) {
+    private void checkPlace(Resources resources, ValidatedJoinString string) {
         List<Resource<NodeSpec, NodeStatus>> nodes = resources.list(Type.NODE);
-        String self = invitation.nodeId(joiner);
-        if (nodes.size() >= MOST_NODES) {
-            throw Expect.conflict(
-                    "too_many_nodes", "Expected fewer than " + MOST_NODES + " nodes.");
+        String self = string.nodeId(joiner);
+        if (nodes.size() >= MAX_NODES) {
+            throw CommandPreconditions.conflict(
+                    "too_many_nodes", "Expected fewer than " + MAX_NODES + " nodes.");
         }
         for (Resource<NodeSpec, NodeStatus> node : nodes) {
             if (node.spec().keyPin().equals(joiner.keyPin()) && !node.id().equals(self)) {
-                throw Expect.conflict(
+                throw CommandPreconditions.conflict(
                         "key_taken",
                         "Expected a machine that is not a node yet, but node '%s' has the same key."
                                         .formatted(node.name())
                                 + " Remove its data directory, or that node.");
             }
         }
-        Place.mustBeFree(resources, self, joiner.spec());
+        NodeAddressCheck.mustBeFree(resources, self, joiner.spec());
     }
 
-    private void checkName(Resources resources, Invitation invitation) {
+    private void checkName(Resources resources, ValidatedJoinString string) {
         boolean taken =
                 resources
                         .named(Type.NODE, joiner.name())
-                        .filter(node -> !node.id().equals(invitation.nodeId(joiner)))
+                        .filter(node -> !node.id().equals(string.nodeId(joiner)))
                         .isPresent();
         if (taken) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.NODE, joiner.name()));
@@ -186,7 +186,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, Joiner joiner) impl
     private String freeName(Resources resources) {
         String made = "node-" + joiner.id().substring(0, 8);
         String name = joiner.name().isEmpty() ? made : joiner.name();
-        for (int i = 2; joiner.name().isEmpty() && i < MOST_NAMES_TRIED; i++) {
+        for (int i = 2; joiner.name().isEmpty() && i < MAX_NAMES_TRIED; i++) {
             if (resources.named(Type.NODE, name).isEmpty()) {
                 return name;
             }

@@ -1,10 +1,10 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.command.work.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
@@ -41,7 +41,7 @@ public record LinkCluster(
         List<HostPort> addresses,
         String caDigest,
         String token,
-        Seals seals)
+        StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -73,8 +73,8 @@ public record LinkCluster(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        List<Resource<ClusterSpec, ClusterStatus>> all = moment.resources().list(Type.CLUSTER);
+    public CommandPlan plan(CommandContext context) {
+        List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(Type.CLUSTER);
         if (all.size() > MOST) {
             throw new ProblemException(
                     new Problem.LimitReached(
@@ -86,7 +86,7 @@ public record LinkCluster(
         old.ifPresent(LinkCluster::checkArchived);
         TransactionBuilder builder =
                 new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
-                        .draft(moment)
+                        .plan(context)
                         .builder();
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         RemoteCluster remote =
@@ -94,8 +94,8 @@ public record LinkCluster(
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
                 was -> builder.update(was, was.meta().named(name).next(), spec),
-                () -> builder.create(ResourceMeta.first(cluster, name, moment.now()), spec));
-        return Drafted.of(
+                () -> builder.create(ResourceMeta.first(cluster, name, context.now()), spec));
+        return CommandPlan.of(
                 builder,
                 new Key(Kind.OPERATION, operation),
                 "name %s, at %s".formatted(name, addresses));
@@ -103,12 +103,12 @@ public record LinkCluster(
 
     private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
         if (old.spec() instanceof OwnClusterSpec) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "own_cluster",
                     "Expected another cluster, but that address belongs to this one.");
         }
         if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "already_linked",
                     "Expected a cluster that is not linked yet, but it is linked as '%s'. To change its token, delete it here first; it keeps running."
                             .formatted(old.name()));

@@ -23,14 +23,14 @@ public record MailInput(
         String from,
         List<String> to) {
 
-    private static final int LONGEST_PASSWORD = 1024;
+    private static final int MAX_PASSWORD = 1024;
 
     public MailInput {
         password.ifPresent(
                 given ->
                         FieldChecks.that(
                                 !given.isEmpty()
-                                        && given.length() <= LONGEST_PASSWORD
+                                        && given.length() <= MAX_PASSWORD
                                         && given.chars().noneMatch(Character::isISOControl),
                                 "password",
                                 "1-1024 characters without control characters",

@@ -1,6 +1,6 @@
 package dev.covey.master.command.fleet;
 
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import java.util.List;
@@ -20,7 +20,7 @@ public record NodeInput(
         Optional<Integer> coefficientMilli,
         Optional<NodeSpec.Availability> availability,
         Optional<Integer> standInSeconds,
-        Labels labels) {
+        LabelPatch labels) {
 
     /** Returns an input that changes only the availability. */
     public static NodeInput of(NodeSpec.Availability availability) {
@@ -32,11 +32,11 @@ public record NodeInput(
                 Optional.empty(),
                 Optional.of(availability),
                 Optional.empty(),
-                Labels.UNCHANGED);
+                LabelPatch.UNCHANGED);
     }
 
     /** Returns an input that changes only labels. */
-    public static NodeInput of(Labels labels) {
+    public static NodeInput of(LabelPatch labels) {
         return new NodeInput(
                 Optional.empty(),
                 Optional.empty(),

@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -37,7 +37,7 @@ public record RemoveMaster(String node, String operation) implements Command {
     /** Refuses a witness: it has nothing that a worker needs. */
     public static void mustBeNoWitness(Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().witness()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "witness",
                     "Expected a master to become a worker, but '%s' is a witness. Remove it with"
                                     .formatted(node.name())
@@ -46,12 +46,12 @@ public record RemoveMaster(String node, String operation) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> old = moment.resources().find(Type.NODE, node);
+    public CommandPlan plan(CommandContext context) {
+        Resource<NodeSpec, NodeStatus> old = context.resources().find(Type.NODE, node);
         mustBeNoWitness(old);
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (old.spec().master()) {
-            DeleteNode.check(moment.resources(), old, operation);
+            DeleteNode.check(context.resources(), old, operation);
             Set<NodeRole> roles = new HashSet<>(old.spec().roles());
             roles.remove(NodeRole.MASTER);
             roles.remove(NodeRole.OBSERVER);
@@ -59,6 +59,6 @@ public record RemoveMaster(String node, String operation) implements Command {
             builder.update(old, old.meta().next(), old.spec().withRoles(roles));
             builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

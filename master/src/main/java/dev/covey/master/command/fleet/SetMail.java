@@ -1,10 +1,10 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.MailSettings;
@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  * @param input absent for no mail
  */
-public record SetMail(String cluster, OptionalLong revision, Optional<MailInput> input, Seals seals)
+public record SetMail(String cluster, OptionalLong revision, Optional<MailInput> input, StoreSealer seals)
         implements Command {
 
     @Override
@@ -36,17 +36,17 @@ public record SetMail(String cluster, OptionalLong revision, Optional<MailInput>
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().require(Type.OWN_CLUSTER, cluster);
-        Expect.revision(old, revision);
+                context.resources().require(Type.OWN_CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
         Optional<MailSettings> before = old.spec().mail();
         Optional<MailSettings> mail =
                 input.map(i -> i.after(before, secret -> seals.seal(old.key().specRow(), secret)));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!mail.equals(before)) {
             builder.update(old, old.spec().with(mail));
         }
-        return Drafted.of(builder, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
+        return CommandPlan.of(builder, old.key(), mail.map(m -> "by " + m.server()).orElse("none"));
     }
 }

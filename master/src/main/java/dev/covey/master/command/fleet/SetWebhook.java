@@ -1,11 +1,11 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
-import dev.covey.master.webhook.Target;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.webhook.WebhookTarget;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Kind;
@@ -28,9 +28,9 @@ import java.util.OptionalLong;
 public record SetWebhook(
         String cluster,
         OptionalLong revision,
-        Optional<Target> target,
+        Optional<WebhookTarget> target,
         Severity severity,
-        Seals seals)
+        StoreSealer seals)
         implements Command {
 
     @Override
@@ -44,10 +44,10 @@ public record SetWebhook(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old =
-                moment.resources().require(Type.OWN_CLUSTER, cluster);
-        Expect.revision(old, revision);
+                context.resources().require(Type.OWN_CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
         Optional<WebhookSettings> webhook =
                 target.map(
                         t ->
@@ -55,10 +55,10 @@ public record SetWebhook(
                                         t.host(),
                                         seals.seal(old.key().specRow(), t.sealable()),
                                         severity));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!webhook.equals(old.spec().webhook())) {
             builder.update(old, old.spec().withWebhook(webhook));
         }
-        return Drafted.of(builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
+        return CommandPlan.of(builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.fleet;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -35,17 +35,17 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<ClusterSpec, ClusterStatus> old = moment.resources().require(Type.CLUSTER, cluster);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
         RemoteCluster remote = linked(old);
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (forget) {
             builder.delete(old);
         } else if (!remote.archived()) {
             builder.update(old, new LinkedClusterSpec(remote.archive()));
         }
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 
     /** Returns a cluster's link settings; throws if it is not linked. */
@@ -54,7 +54,7 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
                 .remote()
                 .orElseThrow(
                         () ->
-                                Expect.conflict(
+                                CommandPreconditions.conflict(
                                         "own_cluster",
                                         "Expected a linked cluster, but '%s' is this cluster."
                                                         .formatted(cluster.name())

@@ -1,10 +1,10 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -25,7 +25,7 @@ public record ChangeInstance(
         OptionalLong revision,
         Optional<String> name,
         Optional<Boolean> running,
-        Labels labels)
+        LabelPatch labels)
         implements Command {
 
     @Override
@@ -39,19 +39,19 @@ public record ChangeInstance(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        var old = moment.resources().find(Type.INSTANCE, instance);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        var old = context.resources().find(Type.INSTANCE, instance);
+        CommandPreconditions.revision(old, revision);
         if (running.isPresent()) {
-            OnWorker.expect(old);
+            WorkerInstanceCheck.expect(old);
         }
         InstanceSpec spec = old.spec().running(running.orElse(old.spec().running()));
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
         String detail = "name %s, running %s".formatted(next.name(), spec.running());
-        return Drafted.of(builder, old.key(), detail);
+        return CommandPlan.of(builder, old.key(), detail);
     }
 }

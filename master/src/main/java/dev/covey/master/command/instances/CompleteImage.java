@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -25,12 +25,12 @@ public record CompleteImage(String image) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        var old = moment.resources().require(Type.IMAGE, image);
-        TransactionBuilder builder = moment.draft();
+    public CommandPlan plan(CommandContext context) {
+        var old = context.resources().require(Type.IMAGE, image);
+        TransactionBuilder builder = context.newTransaction();
         if (!old.spec().whole()) {
             builder.update(old, old.spec().asUploaded());
         }
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

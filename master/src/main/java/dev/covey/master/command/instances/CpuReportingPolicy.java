@@ -15,7 +15,7 @@ final class CpuReportingPolicy {
 
     /** A cluster keeps the reporter once it has it: removing it would cause a needless roll-out. */
     static CpuReporting choose(
-            ElasticForm form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
+            ElasticClusterInput form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
         boolean needed = form.scaleBy().equals("cpu") && form.maxSize() > form.minSize();
         boolean present =
                 before.filter(

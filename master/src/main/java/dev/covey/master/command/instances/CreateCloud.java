@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -26,9 +26,9 @@ public record CreateCloud(String id, String name, CloudSpec cloud) implements Co
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        return Drafted.of(
-                moment.draft().create(ResourceMeta.first(id, name, moment.now()), cloud),
+    public CommandPlan plan(CommandContext context) {
+        return CommandPlan.of(
+                context.newTransaction().create(ResourceMeta.first(id, name, context.now()), cloud),
                 new Key(Kind.CLOUD, id),
                 "name " + name);
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
-import dev.covey.master.network.Addresses;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.network.IpAddressAllocator;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -43,9 +43,9 @@ public record CreateInstance(
         List<PublishedPort> ports,
         InstanceSpec.Placement wish,
         InstanceClass instanceClass,
-        Given given,
+        InstanceAccessInput given,
         String userData,
-        Seals seals)
+        StoreSealer seals)
         implements Command {
 
     /** Copies what it is given. */
@@ -53,7 +53,7 @@ public record CreateInstance(
         command = List.copyOf(command);
         environment = Map.copyOf(environment);
         ports = List.copyOf(ports);
-        Given.userData(userData);
+        InstanceAccessInput.userData(userData);
     }
 
     @Override
@@ -67,25 +67,25 @@ public record CreateInstance(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<ImageSpec, NoStatus> of = Images.whole(moment.resources(), image);
-        Resource<FlavorSpec, NoStatus> size = moment.resources().find(Type.FLAVOR, flavor);
-        ResourceMeta meta = moment.fresh(name);
+    public CommandPlan plan(CommandContext context) {
+        Resource<ImageSpec, NoStatus> of = ImageChecks.requireComplete(context.resources(), image);
+        Resource<FlavorSpec, NoStatus> size = context.resources().find(Type.FLAVOR, flavor);
+        ResourceMeta meta = context.newMeta(name);
         Key key = new Key(Kind.INSTANCE, meta.id());
-        LaunchSettings setting = setting(moment.resources(), key);
+        LaunchSettings setting = setting(context.resources(), key);
         InstanceSpec spec =
                 new ContainerSpec(
                         of.id(),
                         size.id(),
                         running,
                         command,
-                        Environment.changed(Map.of(), environment, key.specRow(), seals),
+                        SealedEnvironment.changed(Map.of(), environment, key.specRow(), seals),
                         ports,
-                        Affinity.feasible(moment.resources(), wish),
+                        AffinityValidator.feasible(context.resources(), wish),
                         instanceClass,
                         setting);
-        return Drafted.of(
-                expecting(moment, setting)
+        return CommandPlan.of(
+                expecting(context, setting)
                         .expect(of.key().specRow(), of.revision())
                         .expect(size.key().specRow(), size.revision())
                         .create(meta, spec),
@@ -94,8 +94,8 @@ public record CreateInstance(
     }
 
     /** Keeps concurrent creations from getting the same address or conflicting constraints. */
-    private TransactionBuilder expecting(Moment moment, LaunchSettings setting) {
-        TransactionBuilder builder = moment.draft();
+    private TransactionBuilder expecting(CommandContext context, LaunchSettings setting) {
+        TransactionBuilder builder = context.newTransaction();
         if (!setting.network().isEmpty()) {
             builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                     .expectUnchanged(Key.specPrefix(Kind.NETWORK));
@@ -116,7 +116,7 @@ public record CreateInstance(
                                 .map(text -> seals.seal(key.specRow(), text)));
         return setting.network().isEmpty()
                 ? setting
-                : setting.at(Addresses.of(resources, setting.network()).next(key.id()));
+                : setting.at(IpAddressAllocator.of(resources, setting.network()).next(key.id()));
     }
 
     /** Omits the environment. */

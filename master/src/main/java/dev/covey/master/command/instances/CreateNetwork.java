@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NetworkSpec;
@@ -38,20 +38,20 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        List<Resource<NetworkSpec, NoStatus>> others = moment.resources().list(Type.NETWORK);
+    public CommandPlan plan(CommandContext context) {
+        List<Resource<NetworkSpec, NoStatus>> others = context.resources().list(Type.NETWORK);
         PrivateSubnet chosen = range.orElseGet(() -> free(others));
         overlapping(others, chosen)
                 .ifPresent(
                         other -> {
-                            throw Expect.conflict(
+                            throw CommandPreconditions.conflict(
                                     "range_taken",
                                     "Expected the range %s to be free, but network '%s' has %s."
                                             .formatted(chosen, other.name(), other.spec().range()));
                         });
-        var meta = moment.fresh(name);
-        return Drafted.of(
-                moment.draft()
+        var meta = context.newMeta(name);
+        return CommandPlan.of(
+                context.newTransaction()
                         .expectUnchanged(Key.specPrefix(Kind.NETWORK))
                         .create(meta, new NetworkSpec(chosen.toString())),
                 new Key(Kind.NETWORK, meta.id()),
@@ -65,7 +65,7 @@ public record CreateNetwork(String name, Optional<PrivateSubnet> range) implemen
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                Expect.conflict(
+                                CommandPreconditions.conflict(
                                         "no_range",
                                         "Expected a free address range, but there is none from"
                                                 + " 10.200 to 10.249. Specify one with --range."));

@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.HeldStack;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
@@ -29,22 +29,22 @@ public record DeleteCloud(String name, OptionalLong revision) implements Command
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Drafted drafted =
-                new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).draft(moment);
-        String id = moment.resources().find(Type.CLOUD, name).id();
-        HeldStack.all(moment.resources().view()).stream()
+    public CommandPlan plan(CommandContext context) {
+        CommandPlan plan =
+                new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).plan(context);
+        String id = context.resources().find(Type.CLOUD, name).id();
+        HeldStack.all(context.resources().view()).stream()
                 .filter(stack -> stack.cloud().equals(id))
                 .findFirst()
                 .ifPresent(
                         stack -> {
-                            throw Expect.conflict(
+                            throw CommandPreconditions.conflict(
                                     "in_use",
                                     "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
                                             .formatted(stack.name()));
                         });
-        drafted.builder().expectUnchanged(HeldStack.PREFIX);
-        return drafted;
+        plan.builder().expectUnchanged(HeldStack.PREFIX);
+        return plan;
     }
 
     private static String cloud(InstanceSpec instance) {

@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.OptionalLong;
@@ -27,9 +27,9 @@ public record DeleteInstance(String instance, OptionalLong revision) implements 
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        var old = moment.resources().find(Type.INSTANCE, instance);
-        Expect.revision(old, revision);
-        return Drafted.of(moment.draft().delete(old), old.key(), "name " + old.name());
+    public CommandPlan plan(CommandContext context) {
+        var old = context.resources().find(Type.INSTANCE, instance);
+        CommandPreconditions.revision(old, revision);
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.ElasticState;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
@@ -43,22 +43,22 @@ public record DeleteUnused<S extends ResourceSpec>(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<S, NoStatus> old = moment.resources().find(type, name);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        Resource<S, NoStatus> old = context.resources().find(type, name);
+        CommandPreconditions.revision(old, revision);
         List<String> users =
-                Stream.concat(instances(moment, old.id()), clusters(moment, old.id()))
+                Stream.concat(instances(context, old.id()), clusters(context, old.id()))
                         .sorted()
                         .toList();
         if (!users.isEmpty()) {
             String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "in_use",
                     "Expected '%s' to be unused, but it is used by '%s'%s. Delete them first."
                             .formatted(old.name(), users.getFirst(), more));
         }
-        return Drafted.of(
-                moment.draft()
+        return CommandPlan.of(
+                context.newTransaction()
                         .delete(old)
                         .expectUnchanged(Key.specPrefix(Kind.INSTANCE))
                         .expectUnchanged(Key.specPrefix(Kind.CLUSTER)),
@@ -66,8 +66,8 @@ public record DeleteUnused<S extends ResourceSpec>(
                 "name " + old.name());
     }
 
-    private Stream<String> instances(Moment moment, String id) {
-        return moment.resources().list(Type.INSTANCE).stream()
+    private Stream<String> instances(CommandContext context, String id) {
+        return context.resources().list(Type.INSTANCE).stream()
                 .filter(i -> part.apply(i.spec()).equals(id))
                 .map(Resource::name);
     }
@@ -77,20 +77,20 @@ public record DeleteUnused<S extends ResourceSpec>(
                 || elastic.bastion().filter(bastion -> bastion.image().equals(id)).isPresent();
     }
 
-    private boolean isRollbackTarget(Moment moment, String cluster, String id) {
-        return ElasticState.of(moment.resources().view(), cluster)
+    private boolean isRollbackTarget(CommandContext context, String cluster, String id) {
+        return ElasticState.of(context.resources().view(), cluster)
                 .flatMap(ElasticState::proven)
                 .filter(proven -> part.apply(proven.member()).equals(id))
                 .isPresent();
     }
 
     /** Returns the elastic clusters whose template uses the resource. */
-    private Stream<String> clusters(Moment moment, String id) {
-        return moment.resources().list(Type.CLUSTER).stream()
+    private Stream<String> clusters(CommandContext context, String id) {
+        return context.resources().list(Type.CLUSTER).stream()
                 .filter(
                         c ->
                                 c.spec().elastic().filter(e -> has(e, id)).isPresent()
-                                        || isRollbackTarget(moment, c.id(), id))
+                                        || isRollbackTarget(context, c.id(), id))
                 .map(Resource::name);
     }
 }

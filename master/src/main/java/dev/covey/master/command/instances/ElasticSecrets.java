@@ -1,6 +1,6 @@
 package dev.covey.master.command.instances;
 
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.SealedSecret;
@@ -16,11 +16,11 @@ import java.util.Optional;
 public record ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
 
     /** The secrets in sealed form. */
-    record Kept(Map<String, SealedSecret> environment, Optional<SealedSecret> userData) {}
+    record SealedSecrets(Map<String, SealedSecret> environment, Optional<SealedSecret> userData) {}
 
     public ElasticSecrets {
         environment = Map.copyOf(environment);
-        Given.userData(userData.orElse(""));
+        InstanceAccessInput.userData(userData.orElse(""));
     }
 
     /**
@@ -29,10 +29,10 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
      * @param before the current instance template, if any
      * @param row the cluster's row, for which they are sealed
      */
-    Kept after(Optional<InstanceSpec> before, String row, Seals seals) {
+    SealedSecrets after(Optional<InstanceSpec> before, String row, StoreSealer seals) {
         Optional<SealedSecret> was = before.flatMap(b -> b.setting().userData());
-        return new Kept(
-                Environment.changed(
+        return new SealedSecrets(
+                SealedEnvironment.changed(
                         before.flatMap(InstanceSpec::container)
                                 .map(ContainerSpec::environment)
                                 .orElse(Map.of()),

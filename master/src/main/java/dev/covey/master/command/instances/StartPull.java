@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.command.work.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
@@ -64,11 +64,11 @@ public record StartPull(String id, String image, String reference, String user, 
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Images.expectFree(moment.resources(), image);
-        String worker = node.isEmpty() ? "" : moment.resources().find(Type.NODE, node).id();
+    public CommandPlan plan(CommandContext context) {
+        ImageChecks.expectFree(context.resources(), image);
+        String worker = node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
         Map<String, String> parameters =
                 Map.of(StartSnapshot.IMAGE, image, REFERENCE, reference, USER, user, NODE, worker);
-        return new StartOperation(id, TYPE, image, parameters).draft(moment);
+        return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.command.instances;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.command.work.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
@@ -45,14 +45,14 @@ public record StartSnapshot(String id, String instance, String image) implements
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        var of = moment.resources().find(Type.INSTANCE, instance);
+    public CommandPlan plan(CommandContext context) {
+        var of = context.resources().find(Type.INSTANCE, instance);
         boolean isAbroad = of.spec().runsInCloud();
         if (!isAbroad) {
-            Images.expectFree(moment.resources(), image);
+            ImageChecks.expectFree(context.resources(), image);
         }
         Map<String, String> parameters = Map.of(INSTANCE, of.id(), IMAGE, image);
         String type = isAbroad ? IN_CLOUD : ON_WORKER;
-        return new StartOperation(id, type, of.name(), parameters).draft(moment);
+        return new StartOperation(id, type, of.name(), parameters).plan(context);
     }
 }

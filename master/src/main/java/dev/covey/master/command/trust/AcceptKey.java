@@ -1,9 +1,9 @@
 package dev.covey.master.command.trust;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.KeyChange;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -33,24 +33,24 @@ public record AcceptKey(String node, String pin) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<NodeSpec, NodeStatus> its = moment.resources().require(Type.NODE, node);
+    public CommandPlan plan(CommandContext context) {
+        Resource<NodeSpec, NodeStatus> its = context.resources().require(Type.NODE, node);
         StoreRow row =
-                moment.resources()
+                context.resources()
                         .view()
                         .get(KeyChange.row(node))
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "other_key",
                                                 "Expected a request for the pinned key of node"
                                                         + " '%s', but it is for another key. Join"
                                                                 .formatted(its.name())
                                                         + " the machine again."));
-        TransactionBuilder builder = moment.draft();
-        if (!KeyChange.isNext(moment.resources().view(), node, pin)) {
+        TransactionBuilder builder = context.newTransaction();
+        if (!KeyChange.isNext(context.resources().view(), node, pin)) {
             builder.expect(row.key(), row.modRevision()).put(new KeyChange(pin).put(node));
         }
-        return Drafted.of(builder, its.key(), "name " + its.name() + ", key " + pin);
+        return CommandPlan.of(builder, its.key(), "name " + its.name() + ", key " + pin);
     }
 }

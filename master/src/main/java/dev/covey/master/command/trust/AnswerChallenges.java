@@ -1,8 +1,8 @@
 package dev.covey.master.command.trust;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.ChallengeAnswers;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -21,13 +21,13 @@ public record AnswerChallenges(ChallengeAnswers answers) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        TransactionBuilder builder = moment.draft();
+    public CommandPlan plan(CommandContext context) {
+        TransactionBuilder builder = context.newTransaction();
         if (answers.byToken().isEmpty()) {
             builder.delete(ChallengeAnswers.ROW);
         } else {
             builder.put(answers.put());
         }
-        return Drafted.of(builder, Own.cluster(moment).key(), answers.byToken().size() + " answers");
+        return CommandPlan.of(builder, OwnClusterLookup.cluster(context).key(), answers.byToken().size() + " answers");
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.trust;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.ClusterTrust;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -31,17 +31,17 @@ public record ChangeTrust(Optional<ClusterTrust> before, ClusterTrust next, Stri
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<OwnClusterSpec, ClusterStatus> cluster = Own.cluster(moment);
-        var row = moment.resources().view().get(ClusterTrust.ROW);
+    public CommandPlan plan(CommandContext context) {
+        Resource<OwnClusterSpec, ClusterStatus> cluster = OwnClusterLookup.cluster(context);
+        var row = context.resources().view().get(ClusterTrust.ROW);
         if (!row.map(ClusterTrust::read).equals(before)) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "authorities_changed",
                     "Expected the certificate authorities to be unchanged, but they were changed"
                             + " concurrently. Check 'covey cert list' and try again.");
         }
-        return Drafted.of(
-                moment.draft()
+        return CommandPlan.of(
+                context.newTransaction()
                         .expect(ClusterTrust.ROW, row.map(r -> r.modRevision()).orElse(0L))
                         .put(next.put()),
                 cluster.key(),

@@ -1,9 +1,9 @@
 package dev.covey.master.command.trust;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.command.work.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -50,15 +50,15 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resources resources = moment.resources();
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
         resources.list(Type.OPERATION).stream()
                 .filter(o -> isRotation(o.spec()))
                 .filter(o -> o.status().map(s -> !s.state().ended()).orElse(true))
                 .findFirst()
                 .ifPresent(
                         other -> {
-                            throw Expect.conflict(
+                            throw CommandPreconditions.conflict(
                                     "rotation_under_way",
                                     "Expected no other rotation to be under way, but '%s' is. Wait until it has ended, or cancel it."
                                             .formatted(other.name()));
@@ -66,14 +66,14 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
         Optional<Resource<NodeSpec, NodeStatus>> only =
                 node.map(each -> resources.find(Type.NODE, each));
         only.ifPresent(StartRotation::mustBeReady);
-        Drafted started =
+        CommandPlan started =
                 new StartOperation(
                                 id,
                                 type,
                                 subject(only),
                                 only.map(each -> Map.of(FROM, from, NODE, each.id()))
                                         .orElse(Map.of(FROM, from)))
-                        .draft(moment);
+                        .plan(context);
         started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         return started;
     }
@@ -90,7 +90,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
 
     private static void mustBeReady(Resource<NodeSpec, NodeStatus> node) {
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "node_not_ready",
                     "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back first; see 'covey nodes'."
                             .formatted(node.name()));

@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
@@ -37,24 +37,24 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<InboundSpec, InboundStatus> old = moment.resources().find(Type.INBOUND, inbound);
-        Expect.revision(old, revision);
-        Expect.unlocked(moment.resources());
-        InboundSpec spec = spec(moment, old);
+    public CommandPlan plan(CommandContext context) {
+        Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
+        InboundSpec spec = spec(context, old);
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (spec.equals(old.spec()) && next.equals(old.meta())) {
-            return Drafted.of(builder, old.key(), "nothing");
+            return CommandPlan.of(builder, old.key(), "nothing");
         }
         if (!spec.route().equals(old.spec().route())) {
-            References.route(builder, moment.resources(), spec.route());
+            ReferenceConditions.route(builder, context.resources(), spec.route());
         }
         if (spec.port() != old.spec().port()) {
             builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
         builder.update(old, next.next(), spec);
-        return Drafted.of(builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
+        return CommandPlan.of(builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
     }
 
     /** Names the changed settings for the audit log. Keys never change here. */
@@ -67,13 +67,13 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
                 .collect(Collectors.joining());
     }
 
-    private InboundSpec spec(Moment moment, Resource<InboundSpec, InboundStatus> old) {
+    private InboundSpec spec(CommandContext context, Resource<InboundSpec, InboundStatus> old) {
         InboundSpec was = old.spec();
         return new InboundSpec(
                 was.node(),
-                input.routeId(moment.resources()).orElse(was.route()),
+                input.routeId(context.resources()).orElse(was.route()),
                 was.protocol(),
-                port(moment, old),
+                port(context, old),
                 input.masquerade().orElse(was.masquerade()),
                 input.blockTorrents().orElse(was.blockTorrents()),
                 was.privateKey(),
@@ -82,13 +82,13 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
                 input.allowedNetworks().orElse(was.allowedNetworks()));
     }
 
-    private int port(Moment moment, Resource<InboundSpec, InboundStatus> old) {
+    private int port(CommandContext context, Resource<InboundSpec, InboundStatus> old) {
         int was = old.spec().port();
         int port = input.port().orElse(was);
         if (port == was) {
             return was;
         }
-        var node = moment.resources().require(Type.NODE, old.spec().node());
-        return new PortPlan(moment.resources(), node, old.id()).free(port);
+        var node = context.resources().require(Type.NODE, old.spec().node());
+        return new PortPlan(context.resources(), node, old.id()).free(port);
     }
 }

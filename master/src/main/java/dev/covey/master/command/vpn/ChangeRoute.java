@@ -1,10 +1,10 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Labels;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
@@ -26,7 +26,7 @@ public record ChangeRoute(
         OptionalLong revision,
         Optional<String> name,
         Optional<RouteSpec.Algorithm> algorithm,
-        Labels labels)
+        LabelPatch labels)
         implements Command {
 
     @Override
@@ -40,16 +40,16 @@ public record ChangeRoute(
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<RouteSpec, RouteStatus> old = moment.resources().find(Type.ROUTE, route);
-        Expect.revision(old, revision);
-        Expect.unlocked(moment.resources());
+    public CommandPlan plan(CommandContext context) {
+        Resource<RouteSpec, RouteStatus> old = context.resources().find(Type.ROUTE, route);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
         RouteSpec spec = new RouteSpec(algorithm.orElse(old.spec().algorithm()));
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
-        return Drafted.of(builder, old.key(), "name " + next.name());
+        return CommandPlan.of(builder, old.key(), "name " + next.name());
     }
 }

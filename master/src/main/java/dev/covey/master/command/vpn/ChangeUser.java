@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
@@ -32,9 +32,9 @@ public record ChangeUser(String user, OptionalLong revision, UserInput input) im
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
-        Expect.revision(old, revision);
+    public CommandPlan plan(CommandContext context) {
+        Resource<UserSpec, UserStatus> old = context.resources().find(Type.USER, user);
+        CommandPreconditions.revision(old, revision);
         UserSpec was = old.spec();
         UserSpec spec =
                 new UserSpec(
@@ -43,17 +43,17 @@ public record ChangeUser(String user, OptionalLong revision, UserInput input) im
                         input.dataLimitBytes().orElse(was.dataLimitBytes()),
                         was.usedOffsetBytes(),
                         input.expiry(was.expiresAt()),
-                        input.routeIds(moment.resources()).orElse(was.routes()),
+                        input.routeIds(context.resources()).orElse(was.routes()),
                         input.note().orElse(was.note()),
                         was.credential(),
                         was.subscription(),
                         was.subscriptionHash());
         ResourceMeta meta = old.meta();
         ResourceMeta next = input.labels().of(meta.named(input.name().orElse(meta.name())));
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(was) || !next.equals(meta)) {
             builder.update(old, next.next(), spec);
         }
-        return Drafted.of(builder, old.key(), "name " + next.name());
+        return CommandPlan.of(builder, old.key(), "name " + next.name());
     }
 }

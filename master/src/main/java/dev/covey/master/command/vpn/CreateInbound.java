@@ -1,10 +1,10 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundSpec;
@@ -24,7 +24,7 @@ import java.util.List;
  *
  * @param node id or name
  */
-public record CreateInbound(String node, InboundInput input, RealityKeys reality, Seals seals)
+public record CreateInbound(String node, InboundInput input, RealityKeys reality, StoreSealer seals)
         implements Command {
 
     @Override
@@ -38,42 +38,42 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
         FieldChecks.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
         HostPort.parse("masquerade", input.masquerade().orElseThrow(), 443);
-        Expect.unlocked(moment.resources());
-        Resource<NodeSpec, NodeStatus> on = moment.resources().find(Type.NODE, node);
+        CommandPreconditions.unlocked(context.resources());
+        Resource<NodeSpec, NodeStatus> on = context.resources().find(Type.NODE, node);
         if (!on.spec().worker()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "not_a_worker",
                     "Expected node '%s' to be a worker, but it carries no traffic. Choose a worker."
                             .formatted(on.name()));
         }
-        PortPlan ports = new PortPlan(moment.resources(), on, "");
+        PortPlan ports = new PortPlan(context.resources(), on, "");
         int port = input.port().map(ports::free).orElseGet(ports::next);
-        ResourceMeta meta = moment.fresh(input.name().orElseThrow());
+        ResourceMeta meta = context.newMeta(input.name().orElseThrow());
         Key key = new Key(Kind.INBOUND, meta.id());
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         builder.expect(on.key().specRow(), on.revision());
         builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
-        InboundSpec spec = spec(moment, on.id(), key, port);
-        References.route(builder, moment.resources(), spec.route());
+        InboundSpec spec = spec(context, on.id(), key, port);
+        ReferenceConditions.route(builder, context.resources(), spec.route());
         builder.create(input.labels().of(meta), spec);
-        return Drafted.of(builder, key, "name " + meta.name() + ", node " + on.name());
+        return CommandPlan.of(builder, key, "name " + meta.name() + ", node " + on.name());
     }
 
-    private InboundSpec spec(Moment moment, String nodeId, Key key, int port) {
+    private InboundSpec spec(CommandContext context, String nodeId, Key key, int port) {
         return new InboundSpec(
                 nodeId,
-                input.routeId(moment.resources()).orElse(""),
+                input.routeId(context.resources()).orElse(""),
                 InboundSpec.Protocol.VLESS_REALITY,
                 port,
                 input.masquerade().orElseThrow(),
                 input.blockTorrents().orElse(false),
                 seals.seal(key.specRow(), reality.privateKey()),
                 reality.publicKey(),
-                List.of(RealityKeys.shortId(moment.ids()::secret)),
+                List.of(RealityKeys.shortId(context.ids()::secret)),
                 input.allowedNetworks().orElse(List.of()));
     }
 }

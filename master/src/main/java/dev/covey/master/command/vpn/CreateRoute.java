@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -23,11 +23,11 @@ public record CreateRoute(String name, RouteSpec.Algorithm algorithm) implements
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Expect.unlocked(moment.resources());
-        ResourceMeta meta = moment.fresh(name);
-        return Drafted.of(
-                moment.draft().create(meta, new RouteSpec(algorithm)),
+    public CommandPlan plan(CommandContext context) {
+        CommandPreconditions.unlocked(context.resources());
+        ResourceMeta meta = context.newMeta(name);
+        return CommandPlan.of(
+                context.newTransaction().create(meta, new RouteSpec(algorithm)),
                 new Key(Kind.ROUTE, meta.id()),
                 "name " + name);
     }

@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.rows.SecretIndex;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates a user with a number, a credential and a subscription. */
-public record CreateUser(UserInput input, Seals seals) implements Command {
+public record CreateUser(UserInput input, StoreSealer seals) implements Command {
 
     private static final String LAST_NUMBER = "x/number/user";
 
@@ -30,7 +30,7 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
      * Skips user numbers that may have been assigned after the restored state. Workers may still
      * report traffic for them, which must not be charged to new users.
      */
-    public static void leap(StoreView view, TransactionBuilder builder) {
+    public static void skipUserNumbers(StoreView view, TransactionBuilder builder) {
         builder.put(LAST_NUMBER, Json.utf8(Long.toString(last(view) + LEAP)));
     }
 
@@ -46,34 +46,34 @@ public record CreateUser(UserInput input, Seals seals) implements Command {
 
     /** Each new user takes the next number. */
     @Override
-    public Optional<String> lane() {
+    public Optional<String> serializationKey() {
         return Optional.of(LAST_NUMBER);
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
-        ResourceMeta meta = moment.fresh(input.name().orElseThrow());
+        ResourceMeta meta = context.newMeta(input.name().orElseThrow());
         Key key = new Key(Kind.USER, meta.id());
-        TransactionBuilder builder = moment.draft();
-        Optional<StoreRow> last = moment.resources().view().get(LAST_NUMBER);
-        long number = last(moment.resources().view()) + 1;
+        TransactionBuilder builder = context.newTransaction();
+        Optional<StoreRow> last = context.resources().view().get(LAST_NUMBER);
+        long number = last(context.resources().view()) + 1;
         builder.expect(LAST_NUMBER, last.map(StoreRow::modRevision).orElse(0L));
         builder.put(LAST_NUMBER, Json.utf8(Long.toString(number)));
-        Subscription secrets = Subscription.make(key, seals, moment.ids());
+        UserSecrets secrets = UserSecrets.make(key, seals, context.ids());
         builder.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), meta.id()));
-        builder.create(input.labels().of(meta), spec(moment, number, secrets));
-        return Drafted.of(builder, key, "name " + meta.name());
+        builder.create(input.labels().of(meta), spec(context, number, secrets));
+        return CommandPlan.of(builder, key, "name " + meta.name());
     }
 
-    private UserSpec spec(Moment moment, long number, Subscription secrets) {
+    private UserSpec spec(CommandContext context, long number, UserSecrets secrets) {
         return new UserSpec(
                 number,
                 input.enabled().orElse(true),
                 input.dataLimitBytes().orElse(0L),
                 0,
                 input.expiry(Optional.empty()),
-                input.routeIds(moment.resources()).orElse(List.of()),
+                input.routeIds(context.resources()).orElse(List.of()),
                 input.note().orElse(""),
                 secrets.credential(),
                 secrets.token(),

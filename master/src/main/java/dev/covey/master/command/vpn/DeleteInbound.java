@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
@@ -30,10 +30,10 @@ public record DeleteInbound(String inbound, OptionalLong revision) implements Co
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<InboundSpec, InboundStatus> old = moment.resources().find(Type.INBOUND, inbound);
-        Expect.revision(old, revision);
-        Expect.unlocked(moment.resources());
-        return Drafted.of(moment.draft().delete(old), old.key(), "name " + old.name());
+    public CommandPlan plan(CommandContext context) {
+        Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

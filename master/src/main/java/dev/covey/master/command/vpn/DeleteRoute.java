@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -28,7 +28,7 @@ import java.util.OptionalLong;
 public record DeleteRoute(String route, OptionalLong revision) implements Command {
 
     /** With the route's own rows and the audit this stays below what one transaction takes. */
-    private static final int MOST_AT_ONCE = 100;
+    private static final int MAX_AT_ONCE = 100;
 
     @Override
     public Kind kind() {
@@ -41,23 +41,23 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<RouteSpec, RouteStatus> old = moment.resources().find(Type.ROUTE, route);
-        Expect.revision(old, revision);
-        Expect.unlocked(moment.resources());
-        mustBeUnneeded(moment.resources(), old);
+    public CommandPlan plan(CommandContext context) {
+        Resource<RouteSpec, RouteStatus> old = context.resources().find(Type.ROUTE, route);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
+        mustBeUnneeded(context.resources(), old);
         List<Resource<InboundSpec, InboundStatus>> members =
-                moment.resources().list(Type.INBOUND).stream()
+                context.resources().list(Type.INBOUND).stream()
                         .filter(i -> i.spec().route().equals(old.id()))
                         .toList();
-        TransactionBuilder builder = moment.draft();
-        members.stream().limit(MOST_AT_ONCE).forEach(i -> builder.update(i, i.spec().inRoute("")));
+        TransactionBuilder builder = context.newTransaction();
+        members.stream().limit(MAX_AT_ONCE).forEach(i -> builder.update(i, i.spec().inRoute("")));
         String detail = "name " + old.name() + ", inbounds " + members.size();
-        if (members.size() > MOST_AT_ONCE) {
-            return Drafted.of(builder, old.key(), detail).part();
+        if (members.size() > MAX_AT_ONCE) {
+            return CommandPlan.of(builder, old.key(), detail).partial();
         }
         builder.delete(old).expectUnchanged(Key.specPrefix(Kind.INBOUND));
-        return Drafted.of(builder, old.key(), detail);
+        return CommandPlan.of(builder, old.key(), detail);
     }
 
     /** Rejects deleting a route that an elastic cluster needs for new inbounds. */
@@ -74,7 +74,7 @@ public record DeleteRoute(String route, OptionalLong revision) implements Comman
                 .findFirst()
                 .ifPresent(
                         cluster -> {
-                            throw Expect.conflict(
+                            throw CommandPreconditions.conflict(
                                     "in_use",
                                     "Expected no cluster to serve route '%s', but '%s' does. Delete that first."
                                             .formatted(route.name(), cluster.name()));

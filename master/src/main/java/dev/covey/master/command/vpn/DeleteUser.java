@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.master.rows.SecretIndex;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -31,11 +31,11 @@ public record DeleteUser(String user, OptionalLong revision) implements Command 
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
-        Expect.revision(old, revision);
-        return Drafted.of(
-                moment.draft()
+    public CommandPlan plan(CommandContext context) {
+        Resource<UserSpec, UserStatus> old = context.resources().find(Type.USER, user);
+        CommandPreconditions.revision(old, revision);
+        return CommandPlan.of(
+                context.newTransaction()
                         .delete(old)
                         .delete(SecretIndex.SUBSCRIPTION.row(old.spec().subscriptionHash())),
                 old.key(),

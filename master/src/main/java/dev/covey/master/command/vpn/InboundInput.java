@@ -1,6 +1,6 @@
 package dev.covey.master.command.vpn;
 
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Type;
 import dev.covey.pki.join.CidrBlock;
@@ -22,7 +22,7 @@ public record InboundInput(
         Optional<String> route,
         Optional<Boolean> blockTorrents,
         Optional<List<String>> allowedNetworks,
-        Labels labels) {
+        LabelPatch labels) {
 
     /** Refuses an allow list with an entry that is not an address range. */
     public InboundInput {

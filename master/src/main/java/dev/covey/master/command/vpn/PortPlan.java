@@ -1,6 +1,6 @@
 package dev.covey.master.command.vpn;
 
-import dev.covey.master.command.Expect;
+import dev.covey.master.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -51,7 +51,7 @@ public final class PortPlan {
         FieldChecks.port("port", port);
         String by = taken.get(port);
         if (by != null) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "port_taken",
                     "Expected port %d of node '%s' to be free, but %s has it. Choose another."
                             .formatted(port, node.name(), by));

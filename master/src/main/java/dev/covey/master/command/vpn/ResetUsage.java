@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
-import dev.covey.master.rows.Counter;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.rows.UsageCounter;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -29,15 +29,15 @@ public record ResetUsage(String user) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
+    public CommandPlan plan(CommandContext context) {
+        Resource<UserSpec, UserStatus> old = context.resources().find(Type.USER, user);
         UserSpec was = old.spec();
-        long counted = Counter.of(moment.resources().view(), was.number()).weighted();
+        long counted = UsageCounter.of(context.resources().view(), was.number()).weighted();
         UserSpec spec = was.withUsageOffset(counted);
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!spec.equals(was)) {
             builder.update(old, spec);
         }
-        return Drafted.of(builder, old.key(), "usage at " + counted + " bytes");
+        return CommandPlan.of(builder, old.key(), "usage at " + counted + " bytes");
     }
 }

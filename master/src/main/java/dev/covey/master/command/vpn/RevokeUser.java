@@ -1,9 +1,9 @@
 package dev.covey.master.command.vpn;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.master.rows.SecretIndex;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -17,7 +17,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
  *
  * @param user id or name
  */
-public record RevokeUser(String user, Seals seals) implements Command {
+public record RevokeUser(String user, StoreSealer seals) implements Command {
 
     @Override
     public Kind kind() {
@@ -30,15 +30,15 @@ public record RevokeUser(String user, Seals seals) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resource<UserSpec, UserStatus> old = moment.resources().find(Type.USER, user);
+    public CommandPlan plan(CommandContext context) {
+        Resource<UserSpec, UserStatus> old = context.resources().find(Type.USER, user);
         UserSpec was = old.spec();
-        Subscription secrets = Subscription.make(old.key(), seals, moment.ids());
+        UserSecrets secrets = UserSecrets.make(old.key(), seals, context.ids());
         UserSpec spec = was.withSecrets(secrets.credential(), secrets.token(), secrets.hash());
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         builder.update(old, spec);
         builder.delete(SecretIndex.SUBSCRIPTION.row(was.subscriptionHash()));
         builder.put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), old.id()));
-        return Drafted.of(builder, old.key(), "name " + old.name());
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.command.vpn;
 
-import dev.covey.master.command.Labels;
+import dev.covey.master.command.LabelPatch;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
@@ -23,7 +23,7 @@ public record UserInput(
         boolean neverExpires,
         Optional<List<String>> routes,
         Optional<String> note,
-        Labels labels) {
+        LabelPatch labels) {
 
     /** The ids of the routes, which must exist. */
     Optional<List<String>> routeIds(Resources resources) {

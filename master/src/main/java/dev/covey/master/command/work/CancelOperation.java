@@ -1,9 +1,9 @@
 package dev.covey.master.command.work;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -29,9 +29,9 @@ public record CancelOperation(String operation) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OperationSpec, OperationStatus> old =
-                moment.resources().find(Type.OPERATION, operation);
+                context.resources().find(Type.OPERATION, operation);
         OperationSpec was = old.spec();
         boolean ended =
                 old.status()
@@ -39,14 +39,14 @@ public record CancelOperation(String operation) implements Command {
                         .map(s -> s.state().ended())
                         .orElse(false);
         if (ended) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "ended",
                     "Expected an operation that runs, but '" + old.name() + "' has ended.");
         }
-        TransactionBuilder builder = moment.draft();
+        TransactionBuilder builder = context.newTransaction();
         if (!was.cancelled()) {
             builder.update(old, was.asCancelled());
         }
-        return Drafted.of(builder, old.key(), was.type() + " " + was.subject());
+        return CommandPlan.of(builder, old.key(), was.type() + " " + was.subject());
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.command.work;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
@@ -19,7 +19,7 @@ import dev.covey.pki.Sha256Digests;
  *
  * @param operation id or name
  */
-public record ConfirmOperation(String operation, String code, Seals seals) implements Command {
+public record ConfirmOperation(String operation, String code, StoreSealer seals) implements Command {
 
     @Override
     public Kind kind() {
@@ -32,22 +32,22 @@ public record ConfirmOperation(String operation, String code, Seals seals) imple
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OperationSpec, OperationStatus> old =
-                moment.resources().find(Type.OPERATION, operation);
+                context.resources().find(Type.OPERATION, operation);
         ConfirmationCode was =
                 old.spec()
                         .confirmation()
-                        .filter(c -> c.isOpen(moment.now()) && !old.spec().cancelled())
+                        .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "no_code_awaited",
                                                 "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
                                                         .formatted(old.name())));
         boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
-        return Drafted.of(
-                moment.draft().update(old, old.spec().with(was.tried(right))),
+        return CommandPlan.of(
+                context.newTransaction().update(old, old.spec().with(was.tried(right))),
                 old.key(),
                 right ? "code given" : "wrong code");
     }

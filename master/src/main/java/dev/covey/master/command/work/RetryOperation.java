@@ -1,9 +1,9 @@
 package dev.covey.master.command.work;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -29,28 +29,28 @@ public record RetryOperation(String operation) implements Command {
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         Resource<OperationSpec, OperationStatus> old =
-                moment.resources().find(Type.OPERATION, operation);
+                context.resources().find(Type.OPERATION, operation);
         OperationStatus.State state =
                 old.status()
                         .filter(s -> s.attempt() == old.spec().attempt())
                         .map(OperationStatus::state)
                         .orElse(OperationStatus.State.PENDING);
         if (state != OperationStatus.State.FAILED && state != OperationStatus.State.CANCELLED) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "not_failed",
                     "Expected an operation that has failed, but '%s' is %s. Wait for it to finish."
                             .formatted(old.name(), EnumNames.of(state)));
         }
         if (old.spec().confirmation().isPresent()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "needs_new_code",
                     "Expected an operation that needs no code, but '%s' had a single-use code."
                                     .formatted(old.name())
                             + " Start a new one.");
         }
         OperationSpec spec = old.spec().nextAttempt();
-        return Drafted.of(moment.draft().update(old, spec), old.key(), "attempt " + spec.attempt());
+        return CommandPlan.of(context.newTransaction().update(old, spec), old.key(), "attempt " + spec.attempt());
     }
 }

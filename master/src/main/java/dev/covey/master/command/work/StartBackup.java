@@ -1,10 +1,10 @@
 package dev.covey.master.command.work;
 
-import dev.covey.master.backup.record.SaveRecord;
+import dev.covey.master.backup.record.BackupHistory;
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Kind;
 import java.util.Map;
@@ -33,21 +33,21 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
     }
 
     @Override
-    public Drafted draft(Moment moment) {
+    public CommandPlan plan(CommandContext context) {
         BackupSchedule schedule =
-                SaveRecord.of(moment.resources())
+                BackupHistory.of(context.resources())
                         .schedule()
                         .orElseThrow(
                                 () ->
-                                        Expect.conflict(
+                                        CommandPreconditions.conflict(
                                                 "no_backup_place",
                                                 "Expected a backup destination and passphrase, but"
                                                         + " none are configured. Run 'covey backup"
                                                         + " schedule --to ...'."));
         Map<String, String> parameters =
-                elsewhere.map(to -> Map.of(SaveRecord.ELSEWHERE, to)).orElse(Map.of());
+                elsewhere.map(to -> Map.of(BackupHistory.ELSEWHERE, to)).orElse(Map.of());
         return new StartOperation(
                         id, BackupSchedule.OPERATION, elsewhere.orElse(schedule.to()), parameters)
-                .draft(moment);
+                .plan(context);
     }
 }

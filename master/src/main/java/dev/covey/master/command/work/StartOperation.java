@@ -1,8 +1,8 @@
 package dev.covey.master.command.work;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Moment;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -35,11 +35,11 @@ public record StartOperation(String id, String type, String subject, Map<String,
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        ResourceMeta meta = ResourceMeta.first(id, type + "-" + id.substring(0, 8), moment.now());
-        OperationSpec spec = OperationSpec.of(type, subject, moment.actor().name(), parameters);
-        return Drafted.of(
-                moment.draft().create(meta, spec),
+    public CommandPlan plan(CommandContext context) {
+        ResourceMeta meta = ResourceMeta.first(id, type + "-" + id.substring(0, 8), context.now());
+        OperationSpec spec = OperationSpec.of(type, subject, context.actor().name(), parameters);
+        return CommandPlan.of(
+                context.newTransaction().create(meta, spec),
                 new Key(Kind.OPERATION, id),
                 type + " " + subject);
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.command.work;
 
 import dev.covey.master.command.Command;
-import dev.covey.master.command.Drafted;
-import dev.covey.master.command.Expect;
-import dev.covey.master.command.Moment;
-import dev.covey.master.command.Seals;
+import dev.covey.master.command.CommandPlan;
+import dev.covey.master.command.CommandPreconditions;
+import dev.covey.master.command.CommandContext;
+import dev.covey.master.command.StoreSealer;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
@@ -29,7 +29,7 @@ import java.util.Optional;
  * @param node id or name of the worker
  * @param from id of the active master
  */
-public record StartSwap(String id, String node, String from, Seals seals) implements Command {
+public record StartSwap(String id, String node, String from, StoreSealer seals) implements Command {
 
     /** How long the confirmation code is valid. */
     public static final Duration CODE_LIVES = Duration.ofMinutes(10);
@@ -48,55 +48,55 @@ public record StartSwap(String id, String node, String from, Seals seals) implem
     }
 
     @Override
-    public Drafted draft(Moment moment) {
-        Resources resources = moment.resources();
-        Expect.unlocked(resources);
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        CommandPreconditions.unlocked(resources);
         Resource<NodeSpec, NodeStatus> to = resources.find(Type.NODE, node);
         Resource<NodeSpec, NodeStatus> old = resources.require(Type.NODE, from);
         check(to);
         ResourceMeta meta =
-                ResourceMeta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), moment.now());
+                ResourceMeta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), context.now());
         Key key = new Key(Kind.OPERATION, id);
-        String code = RandomText.of(moment.ids()::secret, DIGITS, CODE_LENGTH);
+        String code = RandomText.of(context.ids()::secret, DIGITS, CODE_LENGTH);
         ConfirmationCode confirmation =
-                ConfirmationCode.of(seals.seal(key.specRow(), code), moment.now().plus(CODE_LIVES));
+                ConfirmationCode.of(seals.seal(key.specRow(), code), context.now().plus(CODE_LIVES));
         OperationSpec spec =
                 new OperationSpec(
                         OperationSpec.MASTER_SWAP,
                         "%s to %s".formatted(old.name(), to.name()),
-                        moment.actor().name(),
+                        context.actor().name(),
                         OperationSpec.swap(to.id(), old.id()),
                         1,
                         false,
                         Optional.of(confirmation));
-        TransactionBuilder builder = moment.draft().create(meta, spec);
+        TransactionBuilder builder = context.newTransaction().create(meta, spec);
         builder.expectUnchanged(Key.specPrefix(Kind.OPERATION));
         String text =
                 "A master swap from '%s' to '%s' was requested. Operation '%s' waits for its code."
                         .formatted(old.name(), to.name(), meta.name());
         builder.event(
-                TimeOrderedIds.id(moment.now(), moment.ids()),
-                moment.now(),
+                TimeOrderedIds.id(context.now(), context.ids()),
+                context.now(),
                 new EventSpec(EventSpec.Severity.WARNING, "master_swap", key.toString(), text));
-        return Drafted.of(builder, key, spec.subject());
+        return CommandPlan.of(builder, key, spec.subject());
     }
 
     private static void check(Resource<NodeSpec, NodeStatus> to) {
         if (to.spec().witness()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "not_a_worker",
                     "Expected a worker to take over, but '%s' is a witness: it only votes. Choose another."
                             .formatted(to.name()));
         }
         if (to.spec().master() && !to.spec().observer()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "not_a_worker",
                     "Expected a worker to take over, but '%s' is a master. For a voting standby, use"
                                     .formatted(to.name())
                             + " 'covey master transfer'.");
         }
         if (to.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
-            throw Expect.conflict(
+            throw CommandPreconditions.conflict(
                     "node_not_ready",
                     "Expected node '%s' to be Ready, but its agent is not reporting. Bring it back"
                                     .formatted(to.name())

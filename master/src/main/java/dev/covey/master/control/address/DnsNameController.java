@@ -1,6 +1,6 @@
 package dev.covey.master.control.address;
 
-import dev.covey.master.dns.PublishEffect;
+import dev.covey.master.dns.DnsPublishEffect;
 import dev.covey.master.network.ElasticNames;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.PublishedName;
@@ -215,8 +215,8 @@ public final class DnsNameController implements Controller {
         return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
     }
 
-    private static PublishEffect publish(String key, PublishedName told) {
-        return new PublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
+    private static DnsPublishEffect publish(String key, PublishedName told) {
+        return new DnsPublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
     }
 
     private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {

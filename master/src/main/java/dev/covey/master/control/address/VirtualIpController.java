@@ -1,6 +1,6 @@
 package dev.covey.master.control.address;
 
-import dev.covey.master.address.HoldEffect;
+import dev.covey.master.address.HoldVirtualIpEffect;
 import dev.covey.master.rows.HeldAddress;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -126,8 +126,8 @@ public final class VirtualIpController implements Controller {
         return ReconcilePlan.of(builder, "the virtual IP is not held").withRequeueAfter(AGAIN);
     }
 
-    private static HoldEffect hold(HeldAddress held) {
-        return new HoldEffect(held.ip().orElseThrow(), held.waits(), held.attempt());
+    private static HoldVirtualIpEffect hold(HeldAddress held) {
+        return new HoldVirtualIpEffect(held.ip().orElseThrow(), held.waits(), held.attempt());
     }
 
     private static ReconcilePlan write(HeldAddress row, ReconcileContext context, String why) {

@@ -35,16 +35,16 @@ import java.util.Set;
  */
 public final class AlarmsController implements Controller {
     /** Delay after the first alarm, so that related alarms share an email. */
-    static final Duration GATHERED = Duration.ofSeconds(10);
+    static final Duration BATCH_DELAY = Duration.ofSeconds(10);
 
     /** Minimum event age; newer events may still be committed out of order. */
     private static final Duration SETTLED = Duration.ofSeconds(2);
 
     /** Read limit, larger than the number of retained events. */
-    private static final int MOST_EVENTS = 4_000;
+    private static final int MAX_EVENTS = 4_000;
 
     /** Minimum interval between emails. */
-    static final Duration REST = Duration.ofMinutes(15);
+    static final Duration MIN_INTERVAL = Duration.ofMinutes(15);
 
     static final Duration AGAIN_AFTER_FAILURE = Duration.ofMinutes(5);
 
@@ -88,29 +88,29 @@ public final class AlarmsController implements Controller {
                     ? ReconcilePlan.NOTHING
                     : ReconcilePlan.of(context.newTransaction().delete(ROW), "alarms are mailed no longer");
         }
-        return row.map(r -> Json.read(r.value(), Round.class))
-                .map(round -> plan(round, cluster.get(), context))
+        return row.map(r -> Json.read(r.value(), AlarmMailCursor.class))
+                .map(cursor -> plan(cursor, cluster.get(), context))
                 .orElseGet(() -> write(begun(context), context, "alarms are mailed"));
     }
 
     /** Returns a cursor positioned at the newest event. */
-    private static Round begun(ReconcileContext context) {
+    private static AlarmMailCursor begun(ReconcileContext context) {
         List<StoreRow> events = context.untrackedView().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
-        return new Round(newest, "", "", context.time(), false);
+        return new AlarmMailCursor(newest, "", "", context.time(), false);
     }
 
     private static ReconcilePlan plan(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
-        if (round.isUnderWay()) {
-            return goOn(round, cluster, context);
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        if (cursor.isUnderWay()) {
+            return goOn(cursor, cluster, context);
         }
-        List<Resource<EventSpec, NoStatus>> alarms = alarms(round, context);
+        List<Resource<EventSpec, NoStatus>> alarms = alarms(cursor, context);
         if (alarms.isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        Instant due = alarms.getFirst().meta().createdAt().plus(GATHERED);
-        Instant from = due.isAfter(round.restsUntil()) ? due : round.restsUntil();
+        Instant due = alarms.getFirst().meta().createdAt().plus(BATCH_DELAY);
+        Instant from = due.isAfter(cursor.restsUntil()) ? due : cursor.restsUntil();
         if (context.time().isBefore(from)) {
             return ReconcilePlan.later(Duration.between(context.time(), from).plusMillis(1));
         }
@@ -121,59 +121,59 @@ public final class AlarmsController implements Controller {
                         .map(alarm -> alarm.key().specRow())
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
-        Round next = round.sending(last, context.epoch());
+        AlarmMailCursor next = cursor.sending(last, context.epoch());
         return write(next, context, alarms.size() + " alarms are to be mailed")
-                .with(letter(next, cluster, context));
+                .with(emailEffect(next, cluster, context));
     }
 
     private static ReconcilePlan goOn(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         for (EffectUpdate update : context.news()) {
             if (update instanceof EffectUpdate.Done) {
                 return write(
-                        round.sent(context.time().plus(REST)), context, "alarms were mailed");
+                        cursor.sent(context.time().plus(MIN_INTERVAL)), context, "alarms were mailed");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                return failed(round, problem.message(), context);
+                return failed(cursor, problem.message(), context);
             }
         }
-        MailEffect letter = letter(round, cluster, context);
-        return round.epoch().equals(context.epoch())
+        MailEffect letter = emailEffect(cursor, cluster, context);
+        return cursor.epoch().equals(context.epoch())
                 ? ReconcilePlan.NOTHING.with(letter)
                 : write(
-                                round.sending(round.sending(), context.epoch()),
+                                cursor.sending(cursor.sending(), context.epoch()),
                                 context,
                                 "alarms are mailed again: whether they were is not known")
                         .with(letter);
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(Round round, String why, ReconcileContext context) {
+    private static ReconcilePlan failed(AlarmMailCursor cursor, String why, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
-        builder.put(ROW, Json.bytes(round.failed(context.time().plus(AGAIN_AFTER_FAILURE))));
-        if (!round.failing()) {
+        builder.put(ROW, Json.bytes(cursor.failed(context.time().plus(AGAIN_AFTER_FAILURE))));
+        if (!cursor.failing()) {
             String text = "Alarms cannot be mailed. " + why;
             context.event(builder, new EventSpec(Severity.WARNING, "mail_failed", "", text));
         }
         return ReconcilePlan.of(builder, "alarms could not be mailed").withRequeueAfter(AGAIN_AFTER_FAILURE);
     }
 
-    private static ReconcilePlan write(Round round, ReconcileContext context, String why) {
-        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(round)), why);
+    private static ReconcilePlan write(AlarmMailCursor cursor, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(cursor)), why);
     }
 
     /** Returns unsent alarms, oldest first; while an email is in flight, only those in it. */
-    private static List<Resource<EventSpec, NoStatus>> alarms(Round round, ReconcileContext context) {
+    private static List<Resource<EventSpec, NoStatus>> alarms(AlarmMailCursor cursor, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        return context.untrackedView().list(EVENTS, round.mailed(), MOST_EVENTS).stream()
-                .filter(row -> !round.isUnderWay() || row.key().compareTo(round.sending()) <= 0)
+        return context.untrackedView().list(EVENTS, cursor.mailed(), MAX_EVENTS).stream()
+                .filter(row -> !cursor.isUnderWay() || row.key().compareTo(cursor.sending()) <= 0)
                 .flatMap(row -> resources.get(Type.EVENT, row.id()).stream())
                 .filter(event -> event.spec().severity() == Severity.ALARM)
                 .toList();
     }
 
-    private static MailEffect letter(
-            Round round, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
-        return new MailEffect(ROW, Digest.of(alarms(round, context), cluster));
+    private static MailEffect emailEffect(
+            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        return new MailEffect(ROW, AlarmDigest.of(alarms(cursor, context), cluster));
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.control.backups;
 
-import dev.covey.master.backup.record.SaveRecord;
+import dev.covey.master.backup.record.BackupHistory;
 import dev.covey.master.command.work.DueOperation;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Key;
@@ -56,7 +56,7 @@ public final class BackupsController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        SaveRecord saved = SaveRecord.of(new Resources(context.untrackedView()));
+        BackupHistory saved = BackupHistory.of(new Resources(context.untrackedView()));
         Duration left =
                 saved.next().map(due -> Duration.between(context.time(), due)).orElse(OFTEN);
         if (left.isPositive()) {

@@ -3,7 +3,7 @@ package dev.covey.master.control.certificates;
 import dev.covey.master.rows.CertificateWarnings;
 import dev.covey.master.rows.ObservedCertificates;
 import dev.covey.master.rows.ObservedCertificates.Item;
-import dev.covey.master.rows.Validity;
+import dev.covey.master.rows.CertificateValidity;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;
@@ -70,7 +70,7 @@ public final class CertificatesController implements Controller {
         List<String> warnings =
                 ready
                         ? held.items().stream()
-                                .filter(item -> Validity.of(item, now) != Validity.VALID)
+                                .filter(item -> CertificateValidity.of(item, now) != CertificateValidity.VALID)
                                 .map(item -> warning(held.name(), item))
                                 .toList()
                         : List.of();
@@ -78,7 +78,7 @@ public final class CertificatesController implements Controller {
         write(builder, context.view(), key, warnings);
         ReconcilePlan plan = builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, warnings.size() + " warnings");
         return held.items().stream()
-                .map(Validity::soon)
+                .map(CertificateValidity::soon)
                 .filter(now::isBefore)
                 .min(Comparator.naturalOrder())
                 .map(next -> plan.withRequeueAfter(Duration.between(now, next).plusMillis(1)))

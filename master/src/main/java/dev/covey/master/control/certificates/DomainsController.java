@@ -1,6 +1,6 @@
 package dev.covey.master.control.certificates;
 
-import dev.covey.master.acme.record.DomainRecord;
+import dev.covey.master.acme.record.DomainOrderHistory;
 import dev.covey.master.command.work.DueOperation;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Key;
@@ -57,11 +57,11 @@ public final class DomainsController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         return resources.get(Type.DOMAIN, key)
-                .map(domain -> plan(DomainRecord.of(resources, domain), context))
+                .map(domain -> plan(DomainOrderHistory.of(resources, domain), context))
                 .orElse(ReconcilePlan.NOTHING);
     }
 
-    private static ReconcilePlan plan(DomainRecord orders, ReconcileContext context) {
+    private static ReconcilePlan plan(DomainOrderHistory orders, ReconcileContext context) {
         Duration left =
                 orders.next().map(due -> Duration.between(context.time(), due)).orElse(OFTEN);
         return left.isPositive()
@@ -69,12 +69,12 @@ public final class DomainsController implements Controller {
                 : ReconcilePlan.of(order(orders, context), "a certificate is due");
     }
 
-    private static TransactionBuilder order(DomainRecord orders, ReconcileContext context) {
+    private static TransactionBuilder order(DomainOrderHistory orders, ReconcileContext context) {
         String id = orders.domain().id();
         return new DueOperation(
                         DomainSpec.OPERATION,
                         orders.domain().name(),
-                        Map.of(DomainRecord.DOMAIN, id))
+                        Map.of(DomainOrderHistory.DOMAIN, id))
                 .begin(context, id + " after " + orders.attempts().before());
     }
 }

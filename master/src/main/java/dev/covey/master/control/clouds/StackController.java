@@ -35,7 +35,7 @@ import java.util.TreeSet;
  */
 public final class StackController implements Controller {
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     @Override
     public String name() {
@@ -91,12 +91,12 @@ public final class StackController implements Controller {
             switch (update) {
                 case EffectUpdate.Done(var _, var result) -> {
                     return result.equals(StackEffect.GONE)
-                            ? letGo(key, context)
-                            : write(key, result, context).withRequeueAfter(LOOK);
+                            ? release(key, context)
+                            : write(key, result, context).withRequeueAfter(POLL_INTERVAL);
                 }
                 case EffectUpdate.Failed(var _, var problem) -> {
-                    return trouble(key, problem.code(), problem.message(), context)
-                            .withRequeueAfter(LOOK);
+                    return recordFailure(key, problem.code(), problem.message(), context)
+                            .withRequeueAfter(POLL_INTERVAL);
                 }
                 case EffectUpdate.Progress _ -> {}
             }
@@ -124,7 +124,7 @@ public final class StackController implements Controller {
                 "stack '%s' is kept".formatted(stack.name()));
     }
 
-    private static ReconcilePlan letGo(String cluster, ReconcileContext context) {
+    private static ReconcilePlan release(String cluster, ReconcileContext context) {
         TransactionBuilder builder = expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
         if (context.untrackedView().get(ObservedStack.row(cluster)).isPresent()) {
             builder.delete(ObservedStack.row(cluster));
@@ -140,7 +140,7 @@ public final class StackController implements Controller {
     }
 
     /** Records a cloud error and keeps the servers' last known state. */
-    private static ReconcilePlan trouble(String cluster, String code, String why, ReconcileContext context) {
+    private static ReconcilePlan recordFailure(String cluster, String code, String why, ReconcileContext context) {
         if (code.equals(EffectScope.UNCONFIRMED)) {
             return ReconcilePlan.NOTHING;
         }

@@ -1,7 +1,7 @@
 package dev.covey.master.control.cluster;
 
-import dev.covey.master.acme.record.OrderRecord;
-import dev.covey.master.backup.record.SaveRecord;
+import dev.covey.master.acme.record.PublicOrderHistory;
+import dev.covey.master.backup.record.BackupHistory;
 import dev.covey.master.rows.CertificateWarnings;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.ClusterStatus;
@@ -37,10 +37,10 @@ public final class ClusterController implements Controller {
     private static final String SELF = "self";
     private static final Duration OFTEN = Duration.ofSeconds(5);
 
-    private final Health health;
+    private final LeaderHealth health;
 
     /** Creates the controller with the active master's quorum and clock state. */
-    public ClusterController(Health health) {
+    public ClusterController(LeaderHealth health) {
         this.health = health;
     }
 
@@ -84,21 +84,21 @@ public final class ClusterController implements Controller {
 
     private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
-        List<String> warnings = new ArrayList<>(Warnings.of(nodes, health, cluster.status()));
+        List<String> warnings = new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
         // Operations change constantly, so read them without adding commit conditions.
         Resources glance = new Resources(context.untrackedView());
-        warnings.addAll(Warnings.of(SaveRecord.of(glance), context.time()));
-        warnings.addAll(Warnings.of(OrderRecord.of(glance)));
+        warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));
+        warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(glance)));
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));
         InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
         ClusterStatus now =
                 fullDisk(nodes, context.untrackedView())
                         .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
-                        .orElseGet(() -> judge(nodes, inbounds, warnings));
+                        .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
-        tell(context, builder, cluster, now);
+        emitEvents(context, builder, cluster, now);
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
     }
@@ -117,7 +117,7 @@ public final class ClusterController implements Controller {
         return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
     }
 
-    private static ClusterStatus judge(
+    private static ClusterStatus computeStatus(
             List<Resource<NodeSpec, NodeStatus>> nodes,
             InboundProblems inbounds,
             List<String> warnings) {
@@ -139,7 +139,7 @@ public final class ClusterController implements Controller {
         if (withdrawn.isPresent()) {
             return new ClusterStatus(State.DEGRADED, withdrawn.get(), warnings);
         }
-        boolean clock = warnings.stream().anyMatch(Warnings::isClock);
+        boolean clock = warnings.stream().anyMatch(ClusterWarnings::isClock);
         return clock
                 ? new ClusterStatus(State.DEGRADED, "A clock is wrong.", warnings)
                 : new ClusterStatus(State.ACTIVE, "", warnings);
@@ -149,7 +149,7 @@ public final class ClusterController implements Controller {
         return node.status().filter(s -> s.state() == state).isPresent();
     }
 
-    private static void tell(
+    private static void emitEvents(
             ReconcileContext context,
             TransactionBuilder builder,
             Resource<OwnClusterSpec, ClusterStatus> cluster,
@@ -174,7 +174,7 @@ public final class ClusterController implements Controller {
     }
 
     private static Severity severity(String warning) {
-        return Warnings.isClock(warning) || warning.startsWith(CertificateWarnings.BEGINNING)
+        return ClusterWarnings.isClock(warning) || warning.startsWith(CertificateWarnings.BEGINNING)
                 ? Severity.ALARM
                 : Severity.WARNING;
     }

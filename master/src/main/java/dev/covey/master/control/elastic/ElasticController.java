@@ -38,14 +38,14 @@ import java.util.function.Predicate;
  */
 public final class ElasticController implements Controller {
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SOON = Duration.ofMillis(1);
-    private static final int MOST_AT_ONCE = 20;
+    private static final int MAX_AT_ONCE = 20;
 
-    private final Loads loads;
+    private final InstanceLoadSource loads;
 
     /** Creates a controller that scales on the given load metrics. */
-    public ElasticController(Loads loads) {
+    public ElasticController(InstanceLoadSource loads) {
         this.loads = loads;
     }
 
@@ -106,24 +106,24 @@ public final class ElasticController implements Controller {
                 context.resources().get(Type.CLUSTER, key);
         // Each write has a condition on its own row, so reads need no conditions.
         Resources resources = new Resources(context.untrackedView());
-        Belongings all = Belongings.of(resources, key);
+        OwnedResources all = OwnedResources.of(resources, key);
         if (cluster.isEmpty() || cluster.get().spec().elastic().isEmpty()) {
-            return windUp(key, all, context);
+            return deleteOwned(key, all, context);
         }
         TransactionBuilder builder = context.newTransaction();
-        new Gate(cluster.get(), all, resources, context).settle(builder);
-        return new Reckoning(cluster.get(), all, resources, context, loads, builder)
-                .plan(MOST_AT_ONCE)
-                .withRequeueAfter(LOOK);
+        new BastionPlanner(cluster.get(), all, resources, context).reconcile(builder);
+        return new ElasticReconciler(cluster.get(), all, resources, context, loads, builder)
+                .plan(MAX_AT_ONCE)
+                .withRequeueAfter(RESYNC_INTERVAL);
     }
 
     /** Deletes the resources of a deleted cluster. */
-    private static ReconcilePlan windUp(String key, Belongings all, ReconcileContext context) {
+    private static ReconcilePlan deleteOwned(String key, OwnedResources all, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         all.balancers().forEach(builder::delete);
         all.bastions().forEach(builder::delete);
-        all.members().stream().limit(MOST_AT_ONCE).forEach(builder::delete);
-        if (all.members().size() > MOST_AT_ONCE) {
+        all.members().stream().limit(MAX_AT_ONCE).forEach(builder::delete);
+        if (all.members().size() > MAX_AT_ONCE) {
             return ReconcilePlan.of(builder, "deleting instances").withRequeueAfter(SOON);
         }
         context
@@ -139,15 +139,15 @@ public final class ElasticController implements Controller {
      * @param instances all instances, whatever their owner
      * @param members this cluster's instances, without bastions
      */
-    record Belongings(
+    record OwnedResources(
             List<Resource<InstanceSpec, InstanceStatus>> instances,
             List<Resource<InstanceSpec, InstanceStatus>> members,
             List<Resource<InstanceSpec, InstanceStatus>> bastions,
             List<Resource<LoadBalancerSpec, NoStatus>> balancers) {
 
-        static Belongings of(Resources resources, String cluster) {
+        static OwnedResources of(Resources resources, String cluster) {
             List<Resource<InstanceSpec, InstanceStatus>> instances = resources.list(Type.INSTANCE);
-            return new Belongings(
+            return new OwnedResources(
                     instances,
                     of(instances, owner -> owner.cluster().equals(cluster) && !owner.isBastion()),
                     of(instances, owner -> owner.cluster().equals(cluster) && owner.isBastion()),

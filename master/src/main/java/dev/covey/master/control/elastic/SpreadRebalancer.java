@@ -3,11 +3,11 @@ package dev.covey.master.control.elastic;
 import dev.covey.master.rows.ElasticState.Presence;
 import dev.covey.master.rows.SpreadState;
 import dev.covey.master.rows.SpreadState.Move;
-import dev.covey.master.scheduler.Host;
-import dev.covey.master.scheduler.Need;
+import dev.covey.master.scheduler.CandidateNode;
+import dev.covey.master.scheduler.ResourceRequirements;
 import dev.covey.master.scheduler.Scheduler;
 import dev.covey.master.scheduler.SpreadCounts;
-import dev.covey.master.scheduler.Workers;
+import dev.covey.master.scheduler.WorkerInventory;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Restores the spread of an elastic cluster by naming one instance at a time for {@link Roster} to
+ * Restores the spread of an elastic cluster by naming one instance at a time for {@link ReplicaPlanner} to
  * replace. Every move strictly improves the spread, so moves come to an end. Used for one pass.
  */
 final class SpreadRebalancer {
@@ -41,8 +41,8 @@ final class SpreadRebalancer {
 
     private final Resources resources;
     private final ElasticSpec spec;
-    private final List<Member> members;
-    private final List<Member> staying;
+    private final List<ElasticMember> members;
+    private final List<ElasticMember> staying;
     private final Duration patience;
     private final Instant now;
 
@@ -52,13 +52,13 @@ final class SpreadRebalancer {
     SpreadRebalancer(
             Resources resources,
             ElasticSpec spec,
-            List<Member> members,
+            List<ElasticMember> members,
             Duration patience,
             Instant now) {
         this.resources = resources;
         this.spec = spec;
         this.members = members;
-        this.staying = members.stream().filter(Member::stays).toList();
+        this.staying = members.stream().filter(ElasticMember::stays).toList();
         this.patience = patience;
         this.now = now;
     }
@@ -70,7 +70,7 @@ final class SpreadRebalancer {
         if (spec.runsInCloud()) {
             return new Result(SpreadState.NONE, Optional.empty());
         }
-        Workers workers = new Workers(resources, _ -> false);
+        WorkerInventory workers = new WorkerInventory(resources, _ -> false);
         Map<String, Instant> avoided = avoided(before, workers);
         Optional<Move> move =
                 before.move().filter(m -> isEnabled() && !isReplacing() && source(m).isPresent());
@@ -84,7 +84,7 @@ final class SpreadRebalancer {
                         || findMove(workers, staying, Set.of()).isEmpty())) {
             return new Result(new SpreadState(move, avoided), singleWorkerWarning(size));
         }
-        List<Member> movable = staying.stream().filter(m -> !m.kept()).toList();
+        List<ElasticMember> movable = staying.stream().filter(m -> !m.scaleInProtected()).toList();
         Optional<Move> possible = move.or(() -> findMove(workers, movable, avoided.keySet()));
         if (move.isEmpty() && isEnabled() && isStable()) {
             move = possible.filter(m -> hasBeenReady(m.target()));
@@ -97,15 +97,15 @@ final class SpreadRebalancer {
     }
 
     /** A new instance that stays unhealthy while its equals are healthy points to its worker. */
-    private Map<String, Instant> avoided(SpreadState before, Workers workers) {
+    private Map<String, Instant> avoided(SpreadState before, WorkerInventory workers) {
         Map<String, Instant> avoided = new HashMap<>(before.avoided());
         avoided.values().removeIf(now::isAfter);
-        for (Member member : staying) {
-            if (member.isSo(Presence.SILENT, patience, now)
-                    && member.seen().since().isBefore(member.made().plus(STARTUP))
+        for (ElasticMember member : staying) {
+            if (member.hasBeen(Presence.SILENT, patience, now)
+                    && member.seen().since().isBefore(member.createdAt().plus(STARTUP))
                     && workers.isOpen(member.worker())
                     && staying.stream()
-                            .anyMatch(m -> m.answers() && m.version() == member.version())) {
+                            .anyMatch(m -> m.isHealthy() && m.version() == member.version())) {
                 avoided.putIfAbsent(member.worker(), now.plus(AVOID_FOR));
             }
         }
@@ -124,7 +124,7 @@ final class SpreadRebalancer {
 
     private boolean isStable() {
         return members.stream()
-                .allMatch(m -> m.stays() && m.isSo(Presence.ANSWERING, CLUSTER_STABLE, now));
+                .allMatch(m -> m.stays() && m.hasBeen(Presence.ANSWERING, CLUSTER_STABLE, now));
     }
 
     private boolean hasBeenReady(String worker) {
@@ -135,61 +135,61 @@ final class SpreadRebalancer {
                 .isPresent();
     }
 
-    private Optional<Member> source(Move move) {
+    private Optional<ElasticMember> source(Move move) {
         return staying.stream()
-                .filter(m -> m.id().equals(move.instance()) && !m.kept())
+                .filter(m -> m.id().equals(move.instance()) && !m.scaleInProtected())
                 .findFirst();
     }
 
     /** Whether the replacement is overdue, unhealthy, or on a worker that is no improvement. */
-    private boolean hasFailed(Move move, Workers workers) {
+    private boolean hasFailed(Move move, WorkerInventory workers) {
         if (now.isAfter(move.since().plus(STARTUP).plusSeconds(spec.rollout().readySeconds()))) {
             return true;
         }
-        List<Member> added =
+        List<ElasticMember> added =
                 staying.stream()
-                        .filter(m -> !m.made().isBefore(move.since()) && !m.worker().isEmpty())
+                        .filter(m -> !m.createdAt().isBefore(move.since()) && !m.worker().isEmpty())
                         .toList();
-        Member source = source(move).orElseThrow();
+        ElasticMember source = source(move).orElseThrow();
         SpreadCounts others =
-                counts(workers, m -> !m.equals(source) && m.made().isBefore(move.since()));
+                counts(workers, m -> !m.equals(source) && m.createdAt().isBefore(move.since()));
         long before = others.crowding(source.worker());
         return !added.isEmpty()
                 && added.stream()
                         .allMatch(
                                 m ->
-                                        m.isSo(Presence.SILENT, patience, now)
+                                        m.hasBeen(Presence.SILENT, patience, now)
                                                 || others.crowding(m.worker()) >= before);
     }
 
-    private SpreadCounts counts(Workers workers, Predicate<Member> which) {
+    private SpreadCounts counts(WorkerInventory workers, Predicate<ElasticMember> which) {
         return new SpreadCounts(
                 resources,
                 staying.stream()
                         .filter(which)
-                        .map(Member::worker)
+                        .map(ElasticMember::worker)
                         .filter(workers::isOpen)
                         .toList());
     }
 
     /** Finds the most crowded candidate for which a less crowded worker has room. */
-    private Optional<Move> findMove(Workers workers, List<Member> candidates, Set<String> avoided) {
+    private Optional<Move> findMove(WorkerInventory workers, List<ElasticMember> candidates, Set<String> avoided) {
         SpreadCounts counts = counts(workers, _ -> true);
         Scheduler scheduler = workers.scheduler();
-        Need need = workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
-        List<Member> ordered =
+        ResourceRequirements requirements = workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
+        List<ElasticMember> ordered =
                 candidates.stream()
                         .filter(m -> workers.isOpen(m.worker()))
                         .sorted(
-                                Comparator.comparingLong((Member m) -> -counts.crowding(m.worker()))
-                                        .thenComparing(Member::made)
-                                        .thenComparing(Member::id))
+                                Comparator.comparingLong((ElasticMember m) -> -counts.crowding(m.worker()))
+                                        .thenComparing(ElasticMember::createdAt)
+                                        .thenComparing(ElasticMember::id))
                         .toList();
-        for (Member member : ordered) {
+        for (ElasticMember member : ordered) {
             counts.add(member.worker(), -1);
             long here = counts.crowding(member.worker());
-            Optional<Host> target =
-                    here == 0 ? Optional.empty() : scheduler.choose(need, counts::crowding);
+            Optional<CandidateNode> target =
+                    here == 0 ? Optional.empty() : scheduler.choose(requirements, counts::crowding);
             if (target.isPresent() && counts.crowding(target.get().id()) < here) {
                 return Optional.of(new Move(member.id(), target.get().id(), now));
             }
@@ -211,7 +211,7 @@ final class SpreadRebalancer {
     }
 
     private Optional<String> singleWorkerWarning(int size) {
-        List<String> used = staying.stream().map(Member::worker).distinct().toList();
+        List<String> used = staying.stream().map(ElasticMember::worker).distinct().toList();
         if (size < 2 || staying.size() < 2 || used.size() != 1) {
             return Optional.empty();
         }

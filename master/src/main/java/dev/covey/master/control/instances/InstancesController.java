@@ -2,14 +2,14 @@ package dev.covey.master.control.instances;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.covey.master.control.Liveness;
+import dev.covey.master.control.NodeLiveness;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.master.rows.ObservedStack;
-import dev.covey.master.scheduler.Need;
+import dev.covey.master.scheduler.ResourceRequirements;
 import dev.covey.master.scheduler.SpreadPlacer;
-import dev.covey.master.scheduler.Workers;
+import dev.covey.master.scheduler.WorkerInventory;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.EventSpec;
@@ -52,7 +52,7 @@ public final class InstancesController implements Controller {
     public static final String ALL = "all";
 
     /** Maximum status changes per transaction, leaving room for their events. */
-    private static final int MOST_AT_ONCE = 40;
+    private static final int MAX_AT_ONCE = 40;
 
     /** Poll interval while a singleton moves; lease expiry causes no store change. */
     private static final Duration MOVING = Duration.ofSeconds(1);
@@ -60,13 +60,13 @@ public final class InstancesController implements Controller {
     /** Poll interval while an instance is failing. */
     private static final Duration FAILING = Duration.ofSeconds(10);
 
-    private final Liveness liveness;
-    private final Withdrawals withdrawals = new Withdrawals();
-    private final Failures failures = new Failures();
+    private final NodeLiveness liveness;
+    private final LeaseRevocationTracker tracker = new LeaseRevocationTracker();
+    private final StartFailureTracker failures = new StartFailureTracker();
     private final Map<String, Long> cutOff = new HashMap<>();
 
     /** Creates a controller that detects lost workers by their heartbeats. */
-    public InstancesController(Liveness liveness) {
+    public InstancesController(NodeLiveness liveness) {
         this.liveness = liveness;
     }
 
@@ -112,16 +112,16 @@ public final class InstancesController implements Controller {
         if (all.isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        Silence silence = new Silence(liveness, context.nanos());
-        Workers workers = new Workers(resources, silence::isLong);
+        WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
+        WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
         SpreadPlacer placer = new SpreadPlacer(resources, workers);
-        Abroad abroad = new Abroad(resources);
-        Whereabouts whereabouts =
-                new Whereabouts(
+        CloudInstanceStatus instanceStatus = new CloudInstanceStatus(resources);
+        InstanceRescheduler rescheduler =
+                new InstanceRescheduler(
                         resources,
                         silence,
-                        new Outage(resources, silence, context.time(), cutOff),
-                        withdrawals,
+                        new ZoneOutageDetector(resources, silence, context.time(), cutOff),
+                        tracker,
                         failures,
                         workers,
                         placer);
@@ -132,11 +132,11 @@ public final class InstancesController implements Controller {
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
             InstanceStatus status =
                     switch (instance.spec()) {
-                        case CloudServerSpec _ -> abroad.judge(instance);
+                        case CloudServerSpec _ -> instanceStatus.computeStatus(instance);
                         case ContainerSpec container -> {
                             var narrowed = instance.narrowedTo(container);
                             yield placed(instance)
-                                    .map(before -> whereabouts.judge(narrowed, before))
+                                    .map(before -> rescheduler.computeStatus(narrowed, before))
                                     .orElseGet(() -> place(container, workers, placer));
                         }
                     };
@@ -149,20 +149,20 @@ public final class InstancesController implements Controller {
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
                 builder.status(instance.key(), status);
-                tell(context, builder, instance, status);
+                emitEvents(context, builder, instance, status);
             }
-            if (changed == MOST_AT_ONCE) {
+            if (changed == MAX_AT_ONCE) {
                 return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
             }
         }
-        withdrawals.keepOnly(moving);
+        tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return lookingAgain(
                 ReconcilePlan.of(builder, changed + " instances"), !moving.isEmpty(), watched, silence);
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
-    private ReconcilePlan lookingAgain(ReconcilePlan plan, boolean moving, Set<String> watched, Silence silence) {
+    private ReconcilePlan lookingAgain(ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
         if (moving) {
             return plan.withRequeueAfter(MOVING);
         }
@@ -185,20 +185,20 @@ public final class InstancesController implements Controller {
 
     /** Schedules an instance, unless it is still waiting for a join string. */
     private static InstanceStatus place(
-            ContainerSpec instance, Workers workers, SpreadPlacer placer) {
+            ContainerSpec instance, WorkerInventory workers, SpreadPlacer placer) {
         return instance.owner().isPresent() && !instance.running()
                 ? new InstanceStatus(State.PENDING, "", "It is waiting for its join string.")
                 : place(instance, workers.need(instance), placer);
     }
 
-    private static InstanceStatus place(InstanceSpec instance, Need need, SpreadPlacer placer) {
-        return placer.place(instance, need)
-                .map(host -> new InstanceStatus(State.PENDING, host.id(), ""))
+    private static InstanceStatus place(InstanceSpec instance, ResourceRequirements requirements, SpreadPlacer placer) {
+        return placer.place(instance, requirements)
+                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), ""))
                 .orElseGet(
-                        () -> new InstanceStatus(State.PENDING, "", placer.scheduler().why(need)));
+                        () -> new InstanceStatus(State.PENDING, "", placer.scheduler().why(requirements)));
     }
 
-    private static void tell(
+    private static void emitEvents(
             ReconcileContext context,
             TransactionBuilder builder,
             Resource<InstanceSpec, InstanceStatus> instance,

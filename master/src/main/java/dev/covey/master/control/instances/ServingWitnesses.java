@@ -1,6 +1,6 @@
 package dev.covey.master.control.instances;
 
-import dev.covey.master.command.instances.Crew;
+import dev.covey.master.command.instances.ElasticWorkerSetup;
 import dev.covey.master.rows.ObservedBalancer;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceStatus;
@@ -12,7 +12,7 @@ import dev.covey.runtime.resource.Resources;
  * Finds out whether an elastic instance still serves although its worker's agent is silent, as
  * during a restart of the agent. Only nodes that are heard from themselves are believed.
  */
-record ServingWitnesses(Resources resources, Silence silence) {
+record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 
     /** Whether a load balancer reaches the instance, or it is a node that sends heartbeats. */
     boolean confirm(Resource<ContainerSpec, InstanceStatus> instance) {
@@ -29,11 +29,11 @@ record ServingWitnesses(Resources resources, Silence silence) {
         return resources.list(Type.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
                 .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer.id()).stream())
-                .filter(report -> report.state().equals("active") && !silence.isLong(report.node()))
+                .filter(report -> report.state().equals("active") && !silence.isLeaseRevoked(report.node()))
                 .anyMatch(report -> report.members().get(instance) == ObservedBalancer.Health.UP);
     }
 
     private boolean isHeard(String instance) {
-        return Crew.node(resources, instance).filter(node -> !silence.isLong(node.id())).isPresent();
+        return ElasticWorkerSetup.node(resources, instance).filter(node -> !silence.isLeaseRevoked(node.id())).isPresent();
     }
 }

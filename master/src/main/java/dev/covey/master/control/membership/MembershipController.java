@@ -1,6 +1,6 @@
 package dev.covey.master.control.membership;
 
-import dev.covey.master.control.Liveness;
+import dev.covey.master.control.NodeLiveness;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -38,14 +38,14 @@ public final class MembershipController implements Controller {
     public static final String NAME = "membership";
 
     /** Heartbeat timeout, equal to the delay before instances are rescheduled. */
-    public static final Duration MOST_SILENCE = SingletonTimeouts.RESCHEDULED;
+    public static final Duration MAX_SILENCE = SingletonTimeouts.RESCHEDULED;
 
     private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
     private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
     private static final Duration CLOCK_LOOK = Duration.ofSeconds(10);
     private static final String CLOCK_WARNING = "Its clock is ";
 
-    private final Liveness liveness;
+    private final NodeLiveness liveness;
     private final Predicate<String> inGroup;
 
     /**
@@ -53,7 +53,7 @@ public final class MembershipController implements Controller {
      *
      * @param inGroup whether a node is in the Raft group, regardless of heartbeats
      */
-    public MembershipController(Liveness liveness, Predicate<String> inGroup) {
+    public MembershipController(NodeLiveness liveness, Predicate<String> inGroup) {
         this.liveness = liveness;
         this.inGroup = inGroup;
     }
@@ -94,18 +94,18 @@ public final class MembershipController implements Controller {
             return ReconcilePlan.NOTHING;
         }
         Optional<NodeStatus> before = node.get().status();
-        Optional<Long> heard = liveness.heard(key);
+        Optional<Long> heard = liveness.lastHeard(key);
         long silence = context.nanos() - heard.orElse(liveness.since());
-        if (Abandonment.isDue(node.get(), silence, context) && !inGroup.test(key)) {
-            return Abandonment.plan(node.get(), context);
+        if (AbandonedJoinCleanup.isDue(node.get(), silence, context) && !inGroup.test(key)) {
+            return AbandonedJoinCleanup.plan(node.get(), context);
         }
         State now = judge(before.map(NodeStatus::state), heard.isPresent(), silence);
         NodeStatus status = status(node.get(), now, context);
         TransactionBuilder builder = context.newTransaction();
         builder.status(node.get().key(), status);
-        tell(context, builder, node.get(), status);
-        long left = Math.max(0, MOST_SILENCE.toNanos() - silence);
-        Duration look = now == State.READY ? Duration.ofNanos(left) : MOST_SILENCE;
+        emitEvents(context, builder, node.get(), status);
+        long left = Math.max(0, MAX_SILENCE.toNanos() - silence);
+        Duration look = now == State.READY ? Duration.ofNanos(left) : MAX_SILENCE;
         return ReconcilePlan.of(builder, node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
                 .withRequeueAfter(look.compareTo(CLOCK_LOOK) < 0 ? look.plusMillis(1) : CLOCK_LOOK);
     }
@@ -119,7 +119,7 @@ public final class MembershipController implements Controller {
     }
 
     private static State judge(Optional<State> before, boolean heard, long silence) {
-        boolean late = silence >= MOST_SILENCE.toNanos();
+        boolean late = silence >= MAX_SILENCE.toNanos();
         if (heard) {
             return late ? State.LOST : State.READY;
         }
@@ -154,7 +154,7 @@ public final class MembershipController implements Controller {
                 ? "Its agent has not been heard from yet."
                 : ("The node was admitted but has not connected yet. It is removed after %d"
                                 + " minutes.")
-                        .formatted(Abandonment.WITHIN.toMinutes());
+                        .formatted(AbandonedJoinCleanup.WITHIN.toMinutes());
     }
 
     /**
@@ -163,7 +163,7 @@ public final class MembershipController implements Controller {
      */
     private Optional<String> clockWarning(Resource<NodeSpec, NodeStatus> node) {
         Optional<String> before = node.status().flatMap(MembershipController::clockWarning);
-        Optional<Duration> ahead = liveness.ahead(node.id());
+        Optional<Duration> ahead = liveness.clockOffset(node.id());
         if (ahead.isEmpty()) {
             return before;
         }
@@ -194,7 +194,7 @@ public final class MembershipController implements Controller {
         return time.toHours() > 0 ? time.toHours() + " h" : time.toSeconds() + " s";
     }
 
-    private static void tell(
+    private static void emitEvents(
             ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
         Optional<NodeStatus> before = node.status();
         boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();

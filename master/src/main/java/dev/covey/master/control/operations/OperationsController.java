@@ -37,10 +37,10 @@ public final class OperationsController implements Controller {
     /** The stored marker of a running attempt. */
     private record Running(int attempt, String epoch) {}
 
-    private final Jobs jobs;
+    private final JobRegistry jobs;
 
     /** Creates a controller for the registered jobs. */
-    public OperationsController(Jobs jobs) {
+    public OperationsController(JobRegistry jobs) {
         this.jobs = jobs;
     }
 
@@ -83,7 +83,7 @@ public final class OperationsController implements Controller {
     }
 
     private static void forget(String operation, ReconcileContext context, TransactionBuilder builder) {
-        Stream.of(OperationEffect.row(operation), CodeByMail.row(operation))
+        Stream.of(OperationEffect.row(operation), ConfirmationMailer.row(operation))
                 .filter(row -> context.view().get(row).isPresent())
                 .forEach(builder::delete);
     }
@@ -99,32 +99,32 @@ public final class OperationsController implements Controller {
             return clear(operation.id(), context);
         }
         if (status.get().state() == State.AWAITING_CODE) {
-            return await(operation, new Course(status.get(), context.time()), context);
+            return await(operation, new OperationProgress(status.get(), context.time()), context);
         }
         return goOn(operation, status.get(), context);
     }
 
     private ReconcilePlan begin(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
-        Optional<Job> job = jobs.of(spec.type());
+        Optional<OperationJob> job = jobs.of(spec.type());
         List<String> log = operation.status().map(OperationStatus::log).orElse(List.of());
-        Course course =
-                Course.begun(
+        OperationProgress progress =
+                OperationProgress.begun(
                                 spec.attempt(),
-                                job.map(Job::stages).orElse(List.of()),
+                                job.map(OperationJob::stages).orElse(List.of()),
                                 log,
                                 context.time())
                         .line("attempt %d, epoch %s".formatted(spec.attempt(), context.epoch()));
         if (spec.cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
+            return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
         if (job.isEmpty()) {
             String why = "This version does not support the operation '" + spec.type() + "'.";
-            return write(operation, course.ended(State.FAILED, why), context);
+            return write(operation, progress.ended(State.FAILED, why), context);
         }
         return spec.awaitsCode()
-                ? await(operation, course, context)
-                : write(operation, course, context);
+                ? await(operation, progress, context)
+                : write(operation, progress, context);
     }
 
     /**
@@ -132,26 +132,26 @@ public final class OperationsController implements Controller {
      */
     private static ReconcilePlan await(
             Resource<OperationSpec, OperationStatus> operation,
-            Course course,
+            OperationProgress progress,
             ReconcileContext context) {
         ConfirmationCode code = operation.spec().confirmation().orElseThrow();
         if (operation.spec().cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
+            return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
         if (code.given()) {
-            return write(operation, course.confirmed(), context);
+            return write(operation, progress.confirmed(), context);
         }
         if (!code.isOpen(context.time())) {
             String why =
                     code.triesLeft() == 0
                             ? "Too many wrong codes were entered."
                             : "The code was not entered in time.";
-            return write(operation, course.ended(State.CANCELLED, why), context);
+            return write(operation, progress.ended(State.CANCELLED, why), context);
         }
         Duration left = Duration.between(context.time(), code.until()).plusMillis(1);
-        CodeByMail mail = new CodeByMail(operation, context);
+        ConfirmationMailer mail = new ConfirmationMailer(operation, context);
         TransactionBuilder builder = context.newTransaction();
-        builder.status(operation.key(), mail.told(course.awaiting()).status());
+        builder.status(operation.key(), mail.told(progress.awaiting()).status());
         return mail.plan(builder, operation.name() + " waits for its code").withRequeueAfter(left);
     }
 
@@ -159,23 +159,23 @@ public final class OperationsController implements Controller {
             Resource<OperationSpec, OperationStatus> operation,
             OperationStatus status,
             ReconcileContext context) {
-        Course course = new Course(status, context.time());
-        if (!isOfThisReign(operation, context)) {
-            return takeOver(operation, course, context);
+        OperationProgress progress = new OperationProgress(status, context.time());
+        if (!isOfThisTerm(operation, context)) {
+            return takeOver(operation, progress, context);
         }
         boolean told = false;
         for (EffectUpdate update : context.news()) {
             if (update.effect() instanceof OperationEffect effect
                     && effect.spec().attempt() == status.attempt()) {
-                course =
+                progress =
                         isInterrupted(operation, update)
-                                ? course.line("leadership was uncertain; resuming")
-                                : course.told(update, operation.spec().cancelled());
+                                ? progress.line("leadership was uncertain; resuming")
+                                : progress.apply(update, operation.spec().cancelled());
                 told = true;
             }
         }
         return told
-                ? write(operation, course, context)
+                ? write(operation, progress, context)
                 : ReconcilePlan.NOTHING.with(new OperationEffect(operation.id(), operation.spec()));
     }
 
@@ -191,10 +191,10 @@ public final class OperationsController implements Controller {
     }
 
     private boolean isResumable(Resource<OperationSpec, OperationStatus> operation) {
-        return jobs.of(operation.spec().type()).map(Job::resumable).orElse(false);
+        return jobs.of(operation.spec().type()).map(OperationJob::resumable).orElse(false);
     }
 
-    private static boolean isOfThisReign(
+    private static boolean isOfThisTerm(
             Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         Running running = new Running(operation.spec().attempt(), context.epoch());
         return context
@@ -208,19 +208,19 @@ public final class OperationsController implements Controller {
     /** Resumes or fails an operation started in an earlier leader term. */
     private ReconcilePlan takeOver(
             Resource<OperationSpec, OperationStatus> operation,
-            Course course,
+            OperationProgress progress,
             ReconcileContext context) {
         if (operation.spec().cancelled()) {
-            return write(operation, course.ended(State.CANCELLED, "cancelled"), context);
+            return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
         return isResumable(operation)
                 ? write(
                         operation,
-                        course.line("taken over in epoch " + context.epoch()),
+                        progress.line("taken over in epoch " + context.epoch()),
                         context)
                 : write(
                         operation,
-                        course.ended(
+                        progress.ended(
                                 State.FAILED,
                                 "The active master changed, and this operation cannot be resumed."
                                         + " Retry it."),
@@ -230,9 +230,9 @@ public final class OperationsController implements Controller {
     /** Writes the status and, while the operation runs, its marker row. */
     private static ReconcilePlan write(
             Resource<OperationSpec, OperationStatus> operation,
-            Course course,
+            OperationProgress progress,
             ReconcileContext context) {
-        OperationStatus now = course.status();
+        OperationStatus now = progress.status();
         TransactionBuilder builder = context.newTransaction();
         builder.status(operation.key(), now);
         String row = OperationEffect.row(operation.id());
@@ -245,17 +245,17 @@ public final class OperationsController implements Controller {
                                 EnumNames.of(now.state()));
         if (now.state().ended()) {
             forget(operation.id(), context, builder);
-            tell(operation, now, context, builder);
+            emitEvent(operation, now, context, builder);
             return ReconcilePlan.of(builder, words);
         }
         byte[] running = Json.bytes(new Running(now.attempt(), context.epoch()));
-        if (!isOfThisReign(operation, context)) {
+        if (!isOfThisTerm(operation, context)) {
             builder.put(row, running);
         }
         return ReconcilePlan.of(builder, words).with(new OperationEffect(operation.id(), operation.spec()));
     }
 
-    private static void tell(
+    private static void emitEvent(
             Resource<OperationSpec, OperationStatus> operation,
             OperationStatus now,
             ReconcileContext context,

@@ -1,6 +1,6 @@
 /**
  * Manages long-running operations: stages, retries, cancellation and takeover after a failover. A
- * {@link dev.covey.master.control.operations.Job} does the work, and the operation's status records
+ * {@link dev.covey.master.control.operations.OperationJob} does the work, and the operation's status records
  * the outcome.
  */
 @NullMarked

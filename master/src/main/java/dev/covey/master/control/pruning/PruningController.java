@@ -39,20 +39,20 @@ import java.util.stream.Stream;
  * deletes and nothing else, so that steady writes do not hold it up.
  */
 public final class PruningController implements Controller {
-    private static final int MOST_AT_ONCE = 30;
+    private static final int MAX_AT_ONCE = 30;
     private static final Duration OFTEN = Duration.ofMinutes(1);
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
     private static final Duration OPERATIONS_LAST = Duration.ofDays(30);
-    private static final int MOST_OPERATIONS = 500;
-    private static final int MOST_ANONYMOUS_ROWS = 2_000;
+    private static final int MAX_OPERATIONS = 500;
+    private static final int MAX_ANONYMOUS_ROWS = 2_000;
 
     /** Retention limits, by count and age, for kinds with time-ordered ids. */
-    private record Keep(int rows, Duration time) {}
+    private record Retention(int rows, Duration time) {}
 
-    private static final Map<Kind, Keep> TIMED =
+    private static final Map<Kind, Retention> TIMED =
             Map.of(
-                    Kind.EVENT, new Keep(2_000, Duration.ofDays(30)),
-                    Kind.AUDIT, new Keep(10_000, Duration.ofDays(400)));
+                    Kind.EVENT, new Retention(2_000, Duration.ofDays(30)),
+                    Kind.AUDIT, new Retention(10_000, Duration.ofDays(400)));
     private static final Set<Kind> PRUNED =
             Set.of(
                     Kind.EVENT,
@@ -100,28 +100,28 @@ public final class PruningController implements Controller {
                         ? oldRows(kind, context, builder)
                         : over(kind, context, builder);
         String why = "%d %s expired".formatted(gone, kind.plural());
-        return gone < MOST_AT_ONCE
+        return gone < MAX_AT_ONCE
                 ? ReconcilePlan.of(builder, why).withRequeueAfter(OFTEN)
                 : ReconcilePlan.of(builder, why).withRequeueAfter(Duration.ofMillis(50));
     }
 
     private static long oldRows(Kind kind, ReconcileContext context, TransactionBuilder builder) {
-        Keep keep = TIMED.getOrDefault(kind, new Keep(0, Duration.ZERO));
+        Retention retention = TIMED.getOrDefault(kind, new Retention(0, Duration.ZERO));
         Map<Boolean, List<StoreRow>> byAnonymous =
                 context.untrackedView().list(Key.specPrefix(kind)).stream()
                         .collect(Collectors.partitioningBy(PruningController::isAnonymous));
-        String oldest = Key.specPrefix(kind) + id(context.time().minus(keep.time()));
+        String oldest = Key.specPrefix(kind) + id(context.time().minus(retention.time()));
         List<StoreRow> gone =
                 Stream.concat(
                                 expired(
                                         byAnonymous.getOrDefault(false, List.of()),
-                                        keep.rows(),
+                                        retention.rows(),
                                         oldest),
                                 expired(
                                         byAnonymous.getOrDefault(true, List.of()),
-                                        MOST_ANONYMOUS_ROWS,
+                                        MAX_ANONYMOUS_ROWS,
                                         oldest))
-                        .limit(MOST_AT_ONCE)
+                        .limit(MAX_AT_ONCE)
                         .toList();
         gone.forEach(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
         return gone.size();
@@ -181,7 +181,7 @@ public final class PruningController implements Controller {
 
     private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> over(
             ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
-        return list(context, type).stream().filter(over).limit(MOST_AT_ONCE).toList();
+        return list(context, type).stream().filter(over).limit(MAX_AT_ONCE).toList();
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
@@ -196,14 +196,14 @@ public final class PruningController implements Controller {
                         .filter(o -> o.status().filter(s -> s.state().ended()).isPresent())
                         .sorted(Comparator.comparing(o -> o.meta().createdAt()))
                         .toList();
-        int surplus = Math.max(0, ended.size() - MOST_OPERATIONS);
+        int surplus = Math.max(0, ended.size() - MAX_OPERATIONS);
         List<Resource<OperationSpec, OperationStatus>> gone =
                 Stream.concat(
                                 ended.stream().limit(surplus),
                                 ended.stream()
                                         .skip(surplus)
                                         .filter(o -> o.meta().createdAt().isBefore(past)))
-                        .limit(MOST_AT_ONCE)
+                        .limit(MAX_AT_ONCE)
                         .toList();
         gone.forEach(builder::delete);
         return gone.size();

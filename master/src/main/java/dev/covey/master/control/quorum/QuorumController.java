@@ -33,9 +33,9 @@ public final class QuorumController implements Controller {
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
 
     /** Caps the backoff at four seconds, because an administrator is waiting. */
-    private static final int MOST_DOUBLINGS = 3;
+    private static final int MAX_DOUBLINGS = 3;
 
-    private static final int LONGEST_ERROR = 300;
+    private static final int MAX_ERROR = 300;
 
     private final QuorumMembership quorum;
 
@@ -46,8 +46,8 @@ public final class QuorumController implements Controller {
 
     /** Returns whether a node's removal from the Raft group is in progress. */
     public static boolean isRemoving(StoreView view, String node) {
-        String words = new Change.Remove(node).words();
-        return ChangeRow.of(view).filter(row -> row.words().equals(words)).isPresent();
+        String words = new QuorumChange.Remove(node).description();
+        return PendingQuorumChange.of(view).filter(row -> row.words().equals(words)).isPresent();
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class QuorumController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.rows(ChangeRow.ROW));
+        return Set.of(ControllerOutput.rows(PendingQuorumChange.ROW));
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class QuorumController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        Optional<ChangeRow> row = ChangeRow.of(context.view());
+        Optional<PendingQuorumChange> row = PendingQuorumChange.of(context.view());
         for (EffectUpdate update : context.news()) {
             if (row.isPresent() && update instanceof EffectUpdate.Done done) {
                 return ended(context, row.get(), done);
@@ -89,8 +89,8 @@ public final class QuorumController implements Controller {
                 return failed(context, row.get(), failed);
             }
         }
-        Policy policy =
-                new Policy(
+        QuorumPolicy policy =
+                new QuorumPolicy(
                         quorum.view(),
                         context.resources().list(Type.NODE),
                         successors(context),
@@ -111,14 +111,14 @@ public final class QuorumController implements Controller {
                 .collect(Collectors.toSet());
     }
 
-    private static ReconcilePlan begin(ReconcileContext context, Optional<ChangeRow> before, Change change) {
-        Optional<ChangeRow> same =
+    private static ReconcilePlan begin(ReconcileContext context, Optional<PendingQuorumChange> before, QuorumChange change) {
+        Optional<PendingQuorumChange> same =
                 before.filter(
                         r ->
-                                r.words().equals(change.words())
+                                r.words().equals(change.description())
                                         && r.epoch().equals(context.epoch()));
         boolean waiting =
-                same.flatMap(ChangeRow::retryAt)
+                same.flatMap(PendingQuorumChange::retryAt)
                         .filter(at -> context.time().isBefore(at))
                         .isPresent();
         if (waiting) {
@@ -127,46 +127,46 @@ public final class QuorumController implements Controller {
         if (same.isPresent() && same.get().retryAt().isEmpty()) {
             return ReconcilePlan.NOTHING.with(effect(change, same.get()));
         }
-        ChangeRow row =
-                new ChangeRow(
-                        change.words(),
+        PendingQuorumChange row =
+                new PendingQuorumChange(
+                        change.description(),
                         context.epoch(),
                         same.map(r -> r.attempt() + 1).orElse(1),
                         Optional.empty(),
-                        same.map(ChangeRow::error).orElse(""));
-        TransactionBuilder builder = context.newTransaction().put(ChangeRow.ROW, row.bytes());
-        return ReconcilePlan.of(builder, change.words()).with(effect(change, row));
+                        same.map(PendingQuorumChange::error).orElse(""));
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
+        return ReconcilePlan.of(builder, change.description()).with(effect(change, row));
     }
 
-    private static ChangeEffect effect(Change change, ChangeRow row) {
-        return new ChangeEffect(change, row.epoch(), row.attempt());
+    private static QuorumChangeEffect effect(QuorumChange change, PendingQuorumChange row) {
+        return new QuorumChangeEffect(change, row.epoch(), row.attempt());
     }
 
-    private static ReconcilePlan rest(ReconcileContext context, Optional<ChangeRow> row) {
+    private static ReconcilePlan rest(ReconcileContext context, Optional<PendingQuorumChange> row) {
         return row.isEmpty()
                 ? ReconcilePlan.NOTHING
-                : ReconcilePlan.of(context.newTransaction().delete(ChangeRow.ROW), row.get().words() + ": over");
+                : ReconcilePlan.of(context.newTransaction().delete(PendingQuorumChange.ROW), row.get().words() + ": over");
     }
 
-    private static ReconcilePlan ended(ReconcileContext context, ChangeRow row, EffectUpdate.Done done) {
-        TransactionBuilder builder = context.newTransaction().delete(ChangeRow.ROW);
+    private static ReconcilePlan ended(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
+        TransactionBuilder builder = context.newTransaction().delete(PendingQuorumChange.ROW);
         String text = "The group of masters changed: " + row.words() + ".";
         context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
         return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
     }
 
-    private static ReconcilePlan failed(ReconcileContext context, ChangeRow row, EffectUpdate.Failed failed) {
+    private static ReconcilePlan failed(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
         String error = failed.problem().message();
-        String cut = error.substring(0, Math.min(error.length(), LONGEST_ERROR));
-        Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MOST_DOUBLINGS));
-        ChangeRow next =
-                new ChangeRow(
+        String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
+        Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MAX_DOUBLINGS));
+        PendingQuorumChange next =
+                new PendingQuorumChange(
                         row.words(),
                         row.epoch(),
                         row.attempt(),
                         Optional.of(context.time().plus(pause)),
                         cut);
-        TransactionBuilder builder = context.newTransaction().put(ChangeRow.ROW, next.bytes());
+        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
         if (!row.error().equals(cut)) {
             String text = "The group of masters could not %s: %s".formatted(row.words(), cut);
             context.event(

@@ -59,14 +59,14 @@ public final class StandInController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        Optional<Vacancy> vacancy = Vacancy.of(context.resources(), context.time());
+        Optional<MasterVacancy> vacancy = MasterVacancy.of(context.resources(), context.time());
         if (vacancy.isPresent()) {
             return fill(vacancy.get(), context);
         }
-        return Vacancy.mayCome(context.resources()) ? ReconcilePlan.later(OFTEN) : ReconcilePlan.NOTHING;
+        return MasterVacancy.hasLostMaster(context.resources()) ? ReconcilePlan.later(OFTEN) : ReconcilePlan.NOTHING;
     }
 
-    private static ReconcilePlan fill(Vacancy vacancy, ReconcileContext context) {
+    private static ReconcilePlan fill(MasterVacancy vacancy, ReconcileContext context) {
         String lost = vacancy.lost().name();
         String standIn = vacancy.standIn().name();
         String id = id(vacancy.lost().id(), context);

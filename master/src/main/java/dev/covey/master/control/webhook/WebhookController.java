@@ -1,6 +1,6 @@
 package dev.covey.master.control.webhook;
 
-import dev.covey.master.webhook.Message;
+import dev.covey.master.webhook.WebhookMessage;
 import dev.covey.master.webhook.WebhookEffect;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -38,7 +38,7 @@ public final class WebhookController implements Controller {
     static final Duration SETTLED = Duration.ofSeconds(2);
 
     /** Read limit, larger than the number of retained events. */
-    private static final int MOST_EVENTS = 4_000;
+    private static final int MAX_EVENTS = 4_000;
 
     /** Events with this reason are never delivered, to avoid a feedback loop. */
     private static final String FAILED = "webhook_failed";
@@ -81,26 +81,26 @@ public final class WebhookController implements Controller {
                     ? ReconcilePlan.NOTHING
                     : ReconcilePlan.of(context.newTransaction().delete(ROW), "the webhook is disabled");
         }
-        return row.map(r -> Json.read(r.value(), Progress.class))
+        return row.map(r -> Json.read(r.value(), WebhookCursor.class))
                 .map(
-                        progress ->
-                                progress.isUnderWay()
-                                        ? goOn(progress, context)
-                                        : next(progress, settings.get().severity(), context))
+                        cursor ->
+                                cursor.isUnderWay()
+                                        ? goOn(cursor, context)
+                                        : next(cursor, settings.get().severity(), context))
                 .orElseGet(() -> write(begun(context), context, "the webhook is enabled"));
     }
 
     /** Returns a cursor positioned at the newest event. */
-    private static Progress begun(ReconcileContext context) {
+    private static WebhookCursor begun(ReconcileContext context) {
         List<StoreRow> events = context.untrackedView().list(EVENTS);
         String newest = events.isEmpty() ? EVENTS : events.getLast().key();
-        return new Progress(newest, "", "", 0, context.time());
+        return new WebhookCursor(newest, "", "", 0, context.time());
     }
 
-    private static ReconcilePlan next(Progress progress, Severity least, ReconcileContext context) {
+    private static ReconcilePlan next(WebhookCursor cursor, Severity least, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         Optional<Resource<EventSpec, NoStatus>> event =
-                context.untrackedView().list(EVENTS, progress.told(), MOST_EVENTS).stream()
+                context.untrackedView().list(EVENTS, cursor.told(), MAX_EVENTS).stream()
                         .flatMap(row -> resources.get(Type.EVENT, row.id()).stream())
                         .filter(e -> e.spec().severity().compareTo(least) >= 0)
                         .filter(e -> !e.spec().reason().equals(FAILED))
@@ -109,54 +109,54 @@ public final class WebhookController implements Controller {
             return ReconcilePlan.NOTHING;
         }
         Instant settled = event.get().meta().createdAt().plus(SETTLED);
-        Instant due = settled.isAfter(progress.notBefore()) ? settled : progress.notBefore();
+        Instant due = settled.isAfter(cursor.notBefore()) ? settled : cursor.notBefore();
         if (context.time().isBefore(due)) {
             return ReconcilePlan.later(Duration.between(context.time(), due).plusMillis(1));
         }
-        Progress telling = progress.telling(event.get().key().specRow(), context.epoch());
+        WebhookCursor telling = cursor.telling(event.get().key().specRow(), context.epoch());
         return write(telling, context, "delivering an event")
-                .with(new WebhookEffect(ROW, Message.of(event.get())));
+                .with(new WebhookEffect(ROW, WebhookMessage.of(event.get())));
     }
 
-    private static ReconcilePlan goOn(Progress progress, ReconcileContext context) {
+    private static ReconcilePlan goOn(WebhookCursor cursor, ReconcileContext context) {
         for (EffectUpdate update : context.news()) {
             if (update instanceof EffectUpdate.Done) {
-                return passed(progress, context, "an event was delivered");
+                return passed(cursor, context, "an event was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                return failed(progress, problem.message(), context);
+                return failed(cursor, problem.message(), context);
             }
         }
         Optional<WebhookEffect> message =
                 context
                         .untrackedView()
-                        .get(progress.telling())
+                        .get(cursor.telling())
                         .flatMap(row -> new Resources(context.untrackedView()).get(Type.EVENT, row.id()))
-                        .map(event -> new WebhookEffect(ROW, Message.of(event)));
+                        .map(event -> new WebhookEffect(ROW, WebhookMessage.of(event)));
         if (message.isEmpty()) {
-            return passed(progress, context, "an event was pruned before delivery");
+            return passed(cursor, context, "an event was pruned before delivery");
         }
-        return progress.epoch().equals(context.epoch())
+        return cursor.epoch().equals(context.epoch())
                 ? ReconcilePlan.NOTHING.with(message.get())
                 : write(
-                                progress.telling(progress.telling(), context.epoch()),
+                                cursor.telling(cursor.telling(), context.epoch()),
                                 context,
                                 "redelivering an event with an unknown outcome")
                         .with(message.get());
     }
 
     /** Advances the cursor and checks for more events immediately. */
-    private static ReconcilePlan passed(Progress progress, ReconcileContext context, String why) {
-        return write(progress.taken(context.time()), context, why)
+    private static ReconcilePlan passed(WebhookCursor cursor, ReconcileContext context, String why) {
+        return write(cursor.taken(context.time()), context, why)
                 .withRequeueAfter(Duration.ofMillis(1));
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(Progress progress, String why, ReconcileContext context) {
-        Progress next = progress.failed(context.time());
+    private static ReconcilePlan failed(WebhookCursor cursor, String why, ReconcileContext context) {
+        WebhookCursor next = cursor.failed(context.time());
         TransactionBuilder builder = context.newTransaction();
         builder.put(ROW, Json.bytes(next));
-        if (progress.failures() == 0) {
+        if (cursor.failures() == 0) {
             String text = "Cannot deliver an event to the webhook. " + why;
             context.event(builder, new EventSpec(Severity.WARNING, FAILED, "", text));
         }
@@ -164,7 +164,7 @@ public final class WebhookController implements Controller {
                 .withRequeueAfter(Duration.between(context.time(), next.notBefore()));
     }
 
-    private static ReconcilePlan write(Progress progress, ReconcileContext context, String why) {
-        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(progress)), why);
+    private static ReconcilePlan write(WebhookCursor cursor, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(cursor)), why);
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.subscription.choice;
 
-import dev.covey.master.subscription.profile.Target;
+import dev.covey.master.subscription.profile.InboundEndpoint;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -106,6 +106,6 @@ public record LinkOrigins(
     }
 
     private static String origin(String host, int port) {
-        return "https://" + Target.inUrl(host) + (port == HTTPS ? "" : ":" + port);
+        return "https://" + InboundEndpoint.inUrl(host) + (port == HTTPS ? "" : ":" + port);
     }
 }

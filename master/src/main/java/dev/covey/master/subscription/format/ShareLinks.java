@@ -1,9 +1,9 @@
 package dev.covey.master.subscription.format;
 
-import dev.covey.master.subscription.profile.Entry;
-import dev.covey.master.subscription.profile.Entry.Notice;
-import dev.covey.master.subscription.profile.Entry.Server;
-import dev.covey.master.subscription.profile.Target;
+import dev.covey.master.subscription.profile.ProfileEntry;
+import dev.covey.master.subscription.profile.ProfileEntry.Notice;
+import dev.covey.master.subscription.profile.ProfileEntry.Server;
+import dev.covey.master.subscription.profile.InboundEndpoint;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -21,7 +21,7 @@ public final class ShareLinks {
     private ShareLinks() {}
 
     /** Returns an entry's share link. A notice becomes a dummy link. */
-    public static String link(Entry entry) {
+    public static String link(ProfileEntry entry) {
         return switch (entry) {
             case Server server -> link(server);
             case Notice notice ->
@@ -33,35 +33,35 @@ public final class ShareLinks {
     }
 
     private static String link(Server server) {
-        Target target = server.target();
+        InboundEndpoint endpoint = server.target();
         return "vless://"
                 + encoded(server.credential())
                 + "@"
-                + Target.inUrl(target.host())
+                + InboundEndpoint.inUrl(endpoint.host())
                 + ":"
-                + target.port()
+                + endpoint.port()
                 + "?encryption=none&flow="
-                + Target.FLOW
+                + InboundEndpoint.FLOW
                 + "&security=reality&sni="
-                + encoded(target.serverName())
+                + encoded(endpoint.serverName())
                 + "&fp="
-                + Target.FINGERPRINT
+                + InboundEndpoint.FINGERPRINT
                 + "&pbk="
-                + encoded(target.publicKey())
+                + encoded(endpoint.publicKey())
                 + "&sid="
-                + encoded(target.shortId())
+                + encoded(endpoint.shortId())
                 + "&type=tcp#"
                 + encoded(server.name());
     }
 
-    static byte[] plain(List<Entry> entries) {
+    static byte[] plain(List<ProfileEntry> entries) {
         return entries.stream()
                 .map(ShareLinks::link)
                 .collect(Collectors.joining("\n", "", "\n"))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] base64(List<Entry> entries) {
+    static byte[] base64(List<ProfileEntry> entries) {
         return Base64.getEncoder().encode(plain(entries));
     }
 

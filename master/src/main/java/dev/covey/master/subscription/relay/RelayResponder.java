@@ -1,7 +1,7 @@
 package dev.covey.master.subscription.relay;
 
 import dev.covey.master.rows.SecretIndex;
-import dev.covey.master.subscription.Subscriptions;
+import dev.covey.master.subscription.SubscriptionService;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckReply;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupReply;
@@ -15,7 +15,7 @@ import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
 /** The master's end of the {@link RelayProtocol}. Thread-safe; never waits. */
-public record RelayResponder(Subscriptions subscriptions) {
+public record RelayResponder(SubscriptionService subscriptions) {
 
     /** Looks up the profile of a token. */
     public LookupReply lookup(StoreView view, LookupRequest request) {

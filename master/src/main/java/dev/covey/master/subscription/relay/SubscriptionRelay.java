@@ -1,9 +1,9 @@
 package dev.covey.master.subscription.relay;
 
-import dev.covey.master.subscription.Answer;
+import dev.covey.master.subscription.SubscriptionResponse;
 import dev.covey.master.subscription.SubscriptionRequest;
-import dev.covey.master.subscription.Subscriptions;
-import dev.covey.master.subscription.profile.Profile;
+import dev.covey.master.subscription.SubscriptionService;
+import dev.covey.master.subscription.profile.SubscriptionProfile;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckReply;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupReply;
@@ -34,15 +34,15 @@ public final class SubscriptionRelay {
     }
 
     /** Answers GET; for HEAD the caller leaves out the body. */
-    public Answer answer(SubscriptionRequest request) {
+    public SubscriptionResponse answer(SubscriptionRequest request) {
         String token = request.token();
         if (!BearerTokens.isSubscription(token)) {
-            return Answer.notFound();
+            return SubscriptionResponse.notFound();
         }
         Optional<LookupReply> reply = lookup(token);
         if (reply.isEmpty()) {
             return cache.get(token)
-                    .map(copy -> Subscriptions.render(request, copy.toProfile()))
+                    .map(copy -> SubscriptionService.render(request, copy.toProfile()))
                     .orElseGet(SubscriptionRelay::unavailable);
         }
         Optional<RelayedProfile> profile = reply.get().profile();
@@ -52,7 +52,7 @@ public final class SubscriptionRelay {
         } else {
             cache.remove(BearerTokens.hash(token));
         }
-        return profile.map(found -> render(request, found.toProfile())).orElseGet(Answer::notFound);
+        return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
     }
 
     /**
@@ -102,16 +102,16 @@ public final class SubscriptionRelay {
     }
 
     /** Apps overwrite their link with these headers, so they only ever name the stable address. */
-    private static Answer render(SubscriptionRequest request, Profile profile) {
-        Answer answer = Subscriptions.render(request, profile);
+    private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+        SubscriptionResponse response = SubscriptionService.render(request, profile);
         if (!profile.urls().stable() || request.format().isPresent()) {
-            return answer;
+            return response;
         }
-        return answer.with("New-Url", profile.url()).with("Moved-Permanently-To", profile.url());
+        return response.with("New-Url", profile.url()).with("Moved-Permanently-To", profile.url());
     }
 
-    private static Answer unavailable() {
-        return Answer.refusal(503, "This subscription is unavailable now. Try again later.")
+    private static SubscriptionResponse unavailable() {
+        return SubscriptionResponse.refusal(503, "This subscription is unavailable now. Try again later.")
                 .with("Retry-After", "60");
     }
 }

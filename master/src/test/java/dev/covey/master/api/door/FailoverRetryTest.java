@@ -3,11 +3,11 @@ package dev.covey.master.api.door;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.api.http.Method;
-import dev.covey.master.api.http.Peer;
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
-import dev.covey.master.api.http.Target;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.RequestPeer;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.api.http.RequestTarget;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -28,20 +28,20 @@ final class FailoverRetryTest {
     private int attempts;
 
     /** The first answer is lost, the second attempt finds no master, the third gets a status. */
-    private Optional<Response> run(boolean repeatable, int status) {
+    private Optional<ApiResponse> run(boolean repeatable, int status) {
         return standby.run(
                 repeatable,
                 () ->
                         switch (++attempts) {
                             case 1 -> throw new ProblemException(new Problem.Unknown("id"));
                             case 2 -> Optional.empty();
-                            default -> Optional.of(Response.json(status, Json.object()));
+                            default -> Optional.of(ApiResponse.json(status, Json.object()));
                         });
     }
 
     @Test
     void aLostAnswerIsFetchedFromTheNextMaster() {
-        assertThat(run(true, 201).map(Response::status)).contains(201);
+        assertThat(run(true, 201).map(ApiResponse::status)).contains(201);
     }
 
     @Test
@@ -64,15 +64,15 @@ final class FailoverRetryTest {
     }
 
     private static boolean isRepeatable(String suffix) {
-        Target target = Target.parse("/v1/clusters/self/instances/web" + suffix, "");
-        Peer peer = new Peer(InetAddress.getLoopbackAddress(), List.of());
-        Request request =
-                new Request(
-                        Method.POST,
+        RequestTarget target = RequestTarget.parse("/v1/clusters/self/instances/web" + suffix, "");
+        RequestPeer peer = new RequestPeer(InetAddress.getLoopbackAddress(), List.of());
+        ApiRequest request =
+                new ApiRequest(
+                        RequestMethod.POST,
                         target,
                         _ -> Optional.of("id"),
                         InputStream::nullInputStream,
                         peer);
-        return new Call(request, Map.of(), Optional.empty(), "id").isRepeatable();
+        return new ApiCall(request, Map.of(), Optional.empty(), "id").isRepeatable();
     }
 }

@@ -3,8 +3,8 @@ package dev.covey.master.api.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.api.MasterApi;
-import dev.covey.master.api.Rig;
-import dev.covey.master.api.door.Endpoint;
+import dev.covey.master.api.ApiFixture;
+import dev.covey.master.api.door.ApiEndpoint;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,13 +24,13 @@ final class OpenApiGoldenTest {
     private static final Path GOLDEN =
             Path.of(System.getProperty("covey.root", "."), "docs/openapi.json");
 
-    private final Rig rig = new Rig();
-    private final List<Endpoint> endpoints = MasterApi.endpoints(rig.ports());
-    private final ObjectNode document = Document.of(endpoints);
+    private final ApiFixture fixture = new ApiFixture();
+    private final List<ApiEndpoint> endpoints = MasterApi.endpoints(fixture.ports());
+    private final ObjectNode document = OpenApiDocument.of(endpoints);
 
     @AfterEach
     void stop() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
@@ -45,15 +45,15 @@ final class OpenApiGoldenTest {
     @Test
     void everyRouteIsInTheDocumentAndEveryOperationIsARoute() {
         Set<String> routes = new TreeSet<>();
-        for (Endpoint endpoint : endpoints) {
+        for (ApiEndpoint endpoint : endpoints) {
             String method = endpoint.route().method().name().toLowerCase(Locale.ROOT);
             String template = endpoint.route().template();
             routes.add(method + " " + template);
-            if (template.startsWith(Endpoint.SELF)) {
+            if (template.startsWith(ApiEndpoint.SELF)) {
                 routes.add(
                         method
                                 + " /v1/clusters/{name}/{id}"
-                                + template.substring(Endpoint.SELF.length()));
+                                + template.substring(ApiEndpoint.SELF.length()));
             }
         }
         Set<String> documented = new TreeSet<>();

@@ -13,10 +13,10 @@ import com.github.victools.jsonschema.generator.SchemaVersion;
 import dev.covey.master.api.http.IntRange;
 import dev.covey.master.api.http.MergePatch;
 import dev.covey.master.api.http.OmittedIfEmpty;
-import dev.covey.master.api.http.Problems;
+import dev.covey.master.api.http.ProblemResponses;
 import dev.covey.master.api.http.ResourceList;
 import dev.covey.master.api.shape.ClusterView;
-import dev.covey.master.telemetry.NodeFigures;
+import dev.covey.master.telemetry.NodeMetrics;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class RecordSchemas {
             if (type.isAnnotationPresent(MergePatch.class)) {
                 schema.remove("required");
             }
-            if (type == Problems.ProblemView.class) {
+            if (type == ProblemResponses.ProblemView.class) {
                 schema.remove("additionalProperties");
             }
             schemas.put(name, schema);
@@ -74,7 +74,7 @@ final class RecordSchemas {
     }
 
     private static String name(Class<?> type) {
-        return type == NodeFigures.class
+        return type == NodeMetrics.class
                 ? "Metrics"
                 : type.getSimpleName().replaceFirst("View$", "");
     }

@@ -3,8 +3,8 @@ package dev.covey.master.api.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
@@ -47,13 +47,13 @@ final class Http2Test {
     private final TaskRunner tasks = new TaskRunner("cancelled");
     private final CountDownLatch finish = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
-    private final HttpServer server =
-            HttpServer.start(
-                    new HttpServer.Listen(
+    private final EmbeddedHttpServer server =
+            EmbeddedHttpServer.start(
+                    new EmbeddedHttpServer.Listen(
                             "127.0.0.1",
                             0,
                             Optional.of(tls.server()),
-                            new Bounds(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
+                            new HttpLimits(8, 16 << 10, 4, PATIENCE, PATIENCE, PATIENCE)),
                     this::answer,
                     Clock.system(),
                     tasks);
@@ -86,18 +86,18 @@ final class Http2Test {
         tasks.close();
     }
 
-    private Response answer(Request request) {
+    private ApiResponse answer(ApiRequest request) {
         if (!request.target().flag("anonymous")) {
             request.markAuthenticated();
         }
         return switch (request.target().path()) {
-            case "/empty" -> Response.empty();
+            case "/empty" -> ApiResponse.empty();
             case "/held" -> {
                 assertThat(within(finish)).isTrue();
-                yield Response.of(200, "text/plain", ascii("held"));
+                yield ApiResponse.of(200, "text/plain", ascii("held"));
             }
-            case "/events" -> Response.stream("text/plain", this::events);
-            default -> Response.of(200, "text/plain", ascii("quick"));
+            case "/events" -> ApiResponse.stream("text/plain", this::events);
+            default -> ApiResponse.of(200, "text/plain", ascii("quick"));
         };
     }
 

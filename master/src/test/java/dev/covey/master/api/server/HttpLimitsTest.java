@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.master.api.http.Request;
-import dev.covey.master.api.http.Response;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.ApiResponse;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
@@ -33,8 +33,8 @@ final class HttpLimitsTest {
 
     private static final int ROOM = 32;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Bounds BOUNDS =
-            new Bounds(
+    private static final HttpLimits BOUNDS =
+            new HttpLimits(
                     ROOM,
                     16 << 10,
                     8,
@@ -45,9 +45,9 @@ final class HttpLimitsTest {
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();
     private final TaskRunner tasks = new TaskRunner("crowd");
-    private final HttpServer server =
-            HttpServer.start(
-                    new HttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
+    private final EmbeddedHttpServer server =
+            EmbeddedHttpServer.start(
+                    new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
                     this::answer,
                     clock,
                     tasks);
@@ -76,15 +76,15 @@ final class HttpLimitsTest {
         return tls.client(silent(host), "http/1.1");
     }
 
-    private Response answer(Request request) {
+    private ApiResponse answer(ApiRequest request) {
         if (request.target().flag("login")) {
             request.markAuthenticated();
         }
         var _ = request.body();
         if (request.target().path().equals("/")) {
-            return Response.of(200, "text/plain", bytes("well"));
+            return ApiResponse.of(200, "text/plain", bytes("well"));
         }
-        return Response.stream(
+        return ApiResponse.stream(
                 "text/plain",
                 out -> {
                     out.write(bytes("begun"));
@@ -221,7 +221,7 @@ final class HttpLimitsTest {
         await().atMost(PATIENCE.dividedBy(2))
                 .until(
                         () -> {
-                            clock.advance(BOUNDS.arrival());
+                            clock.advance(BOUNDS.readTimeout());
                             return ended(slow) && ended(handshake);
                         });
         finish.countDown();

@@ -2,7 +2,7 @@ package dev.covey.master.control.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.dns.PublishEffect;
+import dev.covey.master.dns.DnsPublishEffect;
 import dev.covey.model.DnsName;
 import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
@@ -56,8 +56,8 @@ class DnsNameControllerTest {
         bench.settle();
     }
 
-    private PublishEffect last() {
-        return (PublishEffect) bench.started.getLast().effect();
+    private DnsPublishEffect last() {
+        return (DnsPublishEffect) bench.started.getLast().effect();
     }
 
     private void told() {

@@ -3,7 +3,7 @@ package dev.covey.master.control.address;
 import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.address.HoldEffect;
+import dev.covey.master.address.HoldVirtualIpEffect;
 import dev.covey.master.rows.HeldAddress;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Problem;
@@ -30,8 +30,8 @@ class VirtualIpControllerTest {
         bench.settle();
     }
 
-    private HoldEffect last() {
-        return (HoldEffect) bench.started.getLast().effect();
+    private HoldVirtualIpEffect last() {
+        return (HoldVirtualIpEffect) bench.started.getLast().effect();
     }
 
     private HeldAddress row() {
@@ -44,10 +44,10 @@ class VirtualIpControllerTest {
         bench.settle();
         assertThat(bench.started).isEmpty();
         wanted(Optional.of(IP));
-        assertThat(last()).isEqualTo(new HoldEffect(IP, false, 0));
+        assertThat(last()).isEqualTo(new HoldVirtualIpEffect(IP, false, 0));
         assertThat(row().node()).isEqualTo("m1");
         assertThat(row().held()).isFalse();
-        bench.started.getLast().scope().reportProgress(HoldEffect.HELD, "");
+        bench.started.getLast().scope().reportProgress(HoldVirtualIpEffect.HELD, "");
         bench.settle();
         assertThat(row().held()).isTrue();
         assertThat(bench.started).hasSize(1);
@@ -61,7 +61,7 @@ class VirtualIpControllerTest {
     void onlyAnotherMachineIsOutwaited() {
         bench.seed.cluster("c");
         wanted(Optional.of(IP));
-        bench.started.getLast().scope().reportProgress(HoldEffect.HELD, "");
+        bench.started.getLast().scope().reportProgress(HoldVirtualIpEffect.HELD, "");
         bench.settle().reign();
         assertThat(last().waits()).as("it had it itself").isFalse();
 

@@ -2,7 +2,7 @@ package dev.covey.master.control.alarms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.mail.Letter;
+import dev.covey.master.mail.EmailMessage;
 import dev.covey.master.mail.MailEffect;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -34,7 +34,7 @@ class AlarmsControllerTest {
         bench.settle();
     }
 
-    private Letter last() {
+    private EmailMessage last() {
         return ((MailEffect) bench.started.getLast().effect()).letter();
     }
 
@@ -65,13 +65,13 @@ class AlarmsControllerTest {
         happens(Severity.ALARM, "before mail was set up");
         mailIsSetUp();
         happens(Severity.WARNING, "a warning");
-        bench.pass(AlarmsController.GATHERED.plusSeconds(1));
+        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
         assertThat(bench.started).isEmpty();
 
         for (int i = 0; i < 70; i++) {
             happens(Severity.ALARM, "node %d is lost".formatted(i));
         }
-        bench.pass(AlarmsController.GATHERED.plusSeconds(1));
+        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
         assertThat(bench.started).hasSize(1);
         assertThat(last().subject()).contains("70 alarms");
         assertThat(last().text())
@@ -81,13 +81,13 @@ class AlarmsControllerTest {
         sent();
 
         happens(Severity.ALARM, "soon after");
-        bench.pass(AlarmsController.REST.minusSeconds(5));
+        bench.pass(AlarmsController.MIN_INTERVAL.minusSeconds(5));
         assertThat(bench.started).hasSize(1);
         bench.pass(Duration.ofSeconds(6));
         assertThat(bench.started).hasSize(2);
         assertThat(last().text()).contains("under way", "soon after").doesNotContain("node 0");
         sent();
-        bench.pass(AlarmsController.REST.multipliedBy(2));
+        bench.pass(AlarmsController.MIN_INTERVAL.multipliedBy(2));
         assertThat(bench.started).hasSize(2);
     }
 
@@ -95,8 +95,8 @@ class AlarmsControllerTest {
     void the_next_leader_sends_a_letter_again_whose_end_is_not_known() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(AlarmsController.GATHERED.plusSeconds(1));
-        Letter first = last();
+        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
+        EmailMessage first = last();
         assertThat(first.subject()).isEqualTo("Covey 'c': node x is lost");
         happens(Severity.ALARM, "another");
         bench.reign();
@@ -111,7 +111,7 @@ class AlarmsControllerTest {
     void a_server_that_fails_is_tried_again_and_told_of_once() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
-        bench.pass(AlarmsController.GATHERED.plusSeconds(1));
+        bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
         for (int i = 1; i <= 3; i++) {
             assertThat(bench.started).hasSize(i);
             failed();

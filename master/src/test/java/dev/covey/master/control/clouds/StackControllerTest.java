@@ -2,9 +2,9 @@ package dev.covey.master.control.clouds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.control.NobodyHeard;
+import dev.covey.master.control.NoHeartbeats;
 import dev.covey.master.control.elastic.ElasticController;
-import dev.covey.master.control.elastic.Loads;
+import dev.covey.master.control.elastic.InstanceLoadSource;
 import dev.covey.master.control.instances.InstancesController;
 import dev.covey.master.openstack.StackEffect;
 import dev.covey.master.rows.ElasticState;
@@ -47,7 +47,7 @@ class StackControllerTest {
 
     private final EngineFixture bench =
             new EngineFixture(
-                    new InstancesController(new NobodyHeard()),
+                    new InstancesController(new NoHeartbeats()),
                     new ElasticController((_, _, _) -> heard()),
                     new StackController());
     private final Map<String, Server> servers = new HashMap<>();
@@ -74,10 +74,10 @@ class StackControllerTest {
     }
 
     /** Each server has as many. */
-    private List<Loads.Point> heard() {
+    private List<InstanceLoadSource.Point> heard() {
         double each = connections / Math.max(1, state().answering());
         return IntStream.range(0, 120)
-                .mapToObj(i -> new Loads.Point(bench.clock.instant().minusSeconds(5L * i), each))
+                .mapToObj(i -> new InstanceLoadSource.Point(bench.clock.instant().minusSeconds(5L * i), each))
                 .toList();
     }
 

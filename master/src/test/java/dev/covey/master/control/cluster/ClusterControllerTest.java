@@ -39,7 +39,7 @@ class ClusterControllerTest {
     private final EngineFixture bench =
             new EngineFixture(
                     new ClusterController(
-                            new Health() {
+                            new LeaderHealth() {
                                 @Override
                                 public QuorumView quorum() {
                                     return group();

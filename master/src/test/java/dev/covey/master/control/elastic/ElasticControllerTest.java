@@ -22,7 +22,7 @@ final class ElasticControllerTest {
 
     @Test
     void itHasTheInstancesItNeedsAndTwoWorkersThatLeadToThem() {
-        Troupe web = new Troupe(3).with(3, 5, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
         assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
         assertThat(web.state().answering()).isEqualTo(3);
         assertThat(web.instances()).extracting(Resource::name).contains("web-1", "web-2", "web-3");
@@ -34,7 +34,7 @@ final class ElasticControllerTest {
 
     @Test
     void itGrowsWithItsWorkAndShrinksWithoutARequestLost() {
-        Troupe web = new Troupe(3).with(2, 6, "one", Rollout.LAZY).pass(60);
+        ElasticFixture web = new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
         web.work = 1.9;
         web.pass(60);
         assertThat(web.state().answering()).isEqualTo(4);
@@ -46,7 +46,7 @@ final class ElasticControllerTest {
 
     @Test
     void theInstancesOfAnAbandonedUpdateAreRecordedAsFailed() {
-        Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(200);
         assertThat(web.running("broken")).isZero();
@@ -57,7 +57,7 @@ final class ElasticControllerTest {
 
     @Test
     void waitingRequestsCountAsLoadAndPreventShrinking() {
-        Troupe web = new Troupe(3).with(2, 4, "one", Rollout.LAZY).pass(60);
+        ElasticFixture web = new ElasticFixture(3).with(2, 4, "one", Rollout.LAZY).pass(60);
         web.work = 0.18;
         web.instances().forEach(instance -> web.waits.put(instance.id(), 1.0));
         assertThat(web.pass(30).state().size()).isEqualTo(4);
@@ -72,7 +72,7 @@ final class ElasticControllerTest {
 
     @Test
     void lazilyOnlyNewInstancesAreNew() {
-        Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("two", Rollout.LAZY);
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
@@ -84,7 +84,7 @@ final class ElasticControllerTest {
 
     @Test
     void rollingTheyAreReplacedWhileAsManyAnswer() {
-        Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
         web.pass(
                 90,
@@ -98,7 +98,7 @@ final class ElasticControllerTest {
 
     @Test
     void aFewAreNewAtFirstWhateverComesMeanwhile() {
-        Troupe web = new Troupe(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", new Rollout(Mode.ROLLING, 3, 10, 1));
         web.pass(90, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
         assertThat(web.running("two")).isEqualTo(1);
@@ -118,7 +118,7 @@ final class ElasticControllerTest {
 
     @Test
     void aFewThatNeverAnswerAreGivenUp() {
-        Troupe web = new Troupe(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("broken", new Rollout(Mode.ROLLING, 1, 10, 2));
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(4));
         assertThat(web.running("broken")).isZero();
@@ -127,7 +127,7 @@ final class ElasticControllerTest {
 
     @Test
     void whatNeverAnswersIsGivenUpForWhatRanBefore() {
-        Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("broken", ROLLING);
         web.pass(300, () -> assertThat(web.running("one")).isGreaterThanOrEqualTo(3));
         assertThat(web.running("broken")).isZero();
@@ -146,7 +146,7 @@ final class ElasticControllerTest {
 
     @Test
     void aMasterThatTakesOverGoesOnWithARollout() {
-        Troupe web = new Troupe(3).with(4, 4, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
         for (int i = 0; i < 15; i++) {
             web.pass(7, () -> assertThat(web.state().answering()).isGreaterThanOrEqualTo(4));
@@ -158,7 +158,7 @@ final class ElasticControllerTest {
 
     @Test
     void aLostWorkersInstancesAndItsLoadBalancerGoElsewhere() {
-        Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String gone = web.bench.resources().list(Type.LOAD_BALANCER).getFirst().spec().node();
         web.lose(gone);
         web.pass(30);
@@ -173,7 +173,7 @@ final class ElasticControllerTest {
 
     @Test
     void whenAllWorkersAreSilentTheirLoadBalancersStay() {
-        Troupe web = new Troupe(2).with(2, 2, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         var before = web.bench.resources().list(Type.LOAD_BALANCER).stream().map(Resource::id);
         for (String worker : List.of("w1", "w2")) {
             web.lose(worker);
@@ -186,7 +186,7 @@ final class ElasticControllerTest {
 
     @Test
     void manyGoAtOnceAndNoneOfThemComesBack() {
-        Troupe web = new Troupe(20).with(60, 60, "one", Rollout.LAZY).pass(10);
+        ElasticFixture web = new ElasticFixture(20).with(60, 60, "one", Rollout.LAZY).pass(10);
         web.resize(5);
         web.pass(10, () -> assertThat(web.state().leaving()).hasSize(web.instances().size() - 5));
         assertThat(web.instances()).hasSize(5);
@@ -194,7 +194,7 @@ final class ElasticControllerTest {
 
     @Test
     void aDrainedWorkerIsEmptiedWhileAsManyAnswer() {
-        Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String drained = web.instances().getFirst().status().orElseThrow().node();
         Resources resources = web.bench.resources();
         var node = resources.require(Type.NODE, drained);
@@ -209,10 +209,10 @@ final class ElasticControllerTest {
 
     @Test
     void nothingIsLeftOfOneThatIsDeleted() {
-        Troupe web = new Troupe(2).with(30, 30, "one", Rollout.LAZY).pass(10);
+        ElasticFixture web = new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
         web.bench.seed.commit(
                 new TransactionBuilder(web.bench.store.view())
-                        .delete(web.bench.resources().require(Type.CLUSTER, Troupe.WEB)));
+                        .delete(web.bench.resources().require(Type.CLUSTER, ElasticFixture.WEB)));
         web.bench.settle();
         assertThat(web.instances()).isEmpty();
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER)).isEmpty();

@@ -21,7 +21,7 @@ final class ElasticPlacementTest {
     private static final Rollout ROLLING = new Rollout(Mode.ROLLING, 1, 2, 0);
     private static final Rollout IN_PLACE = new Rollout(Mode.ROLLING, 0, 2, 0, 1, true);
 
-    private static Runnable serving(Troupe web, int least, int mostInstances) {
+    private static Runnable serving(ElasticFixture web, int least, int mostInstances) {
         return () -> {
             assertThat(web.state().answering()).isGreaterThanOrEqualTo(least);
             assertThat(web.instances()).hasSizeLessThanOrEqualTo(mostInstances);
@@ -29,8 +29,8 @@ final class ElasticPlacementTest {
     }
 
     /** A cluster that is all on w1 at the moment when w2 returns. */
-    private static Troupe crowded(int size, Rollout rollout) {
-        Troupe web = new Troupe(2).with(size, size, "one", rollout).pass(5);
+    private static ElasticFixture crowded(int size, Rollout rollout) {
+        ElasticFixture web = new ElasticFixture(2).with(size, size, "one", rollout).pass(5);
         web.lose("w2");
         web.pass(20);
         assertThat(web.state().status().warnings().toString()).contains("All instances run on");
@@ -38,7 +38,7 @@ final class ElasticPlacementTest {
         return web;
     }
 
-    private static void assertSpread(Troupe web, List<String> zones, int seed) {
+    private static void assertSpread(ElasticFixture web, List<String> zones, int seed) {
         Map<String, List<Integer>> counts = new HashMap<>();
         for (int i = 0; i < zones.size(); i++) {
             counts.computeIfAbsent(zones.get(i), _ -> new ArrayList<>())
@@ -59,7 +59,7 @@ final class ElasticPlacementTest {
             List<String> zones = random.ints(2 + seed % 5, 0, 3).mapToObj(z -> "z" + z).toList();
             Rollout rollout =
                     new Rollout(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1, false);
-            Troupe web = new Troupe(zones.size()).zones(zones).with(2, 2, "one", rollout).pass(3);
+            ElasticFixture web = new ElasticFixture(zones.size()).zones(zones).with(2, 2, "one", rollout).pass(3);
             assertSpread(web, zones, seed);
             web.resize(9);
             assertSpread(web.pass(3), zones, seed);
@@ -73,7 +73,7 @@ final class ElasticPlacementTest {
 
     @Test
     void spreadingOutweighsSpareRoom() {
-        Troupe web = new Troupe(2).with(1, 1, "one", ROLLING).pass(3);
+        ElasticFixture web = new ElasticFixture(2).with(1, 1, "one", ROLLING).pass(3);
         web.lose("w1");
         for (int i = 0; i < 4; i++) {
             web.bench.seed.create("guest" + i, web.wanted().member());
@@ -85,7 +85,7 @@ final class ElasticPlacementTest {
 
     @Test
     void aReturningWorkerGetsItsShareOneInstanceAtATimeWhileMastersChange() {
-        Troupe web = crowded(5, new Rollout(Mode.ROLLING, 3, 10, 0, 2, true)).pass(50);
+        ElasticFixture web = crowded(5, new Rollout(Mode.ROLLING, 3, 10, 0, 2, true)).pass(50);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("not spread");
         for (int i = 0; i < 20; i++) {
@@ -97,7 +97,7 @@ final class ElasticPlacementTest {
 
     @Test
     void withRebalancingOffThereIsOnlyAWarning() {
-        Troupe web = crowded(2, new Rollout(Mode.LAZY, 1, 10, 0, 0, false)).pass(90);
+        ElasticFixture web = crowded(2, new Rollout(Mode.LAZY, 1, 10, 0, 0, false)).pass(90);
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("turned off");
     }
@@ -105,7 +105,7 @@ final class ElasticPlacementTest {
     @Test
     void aMoveToAFaultyWorkerIsAbandonedAndNotRepeatedSoon() {
         for (boolean starts : List.of(true, false)) {
-            Troupe web = crowded(2, ROLLING);
+            ElasticFixture web = crowded(2, ROLLING);
             (starts ? web.firewalled : web.unstartable).add("w2");
             web.pass(300, serving(web, 2, 3));
             assertThat(web.placement()).containsOnlyKeys("web-1", "web-2");
@@ -115,7 +115,7 @@ final class ElasticPlacementTest {
 
     @Test
     void spreadingDoesNotInsistOnAFaultyWorker() {
-        Troupe web = new Troupe(3);
+        ElasticFixture web = new ElasticFixture(3);
         web.firewalled.add("w2");
         web.unstartable.add("w3");
         assertThat(web.with(3, 3, "one", ROLLING).pass(240).state().answering()).isEqualTo(3);
@@ -123,7 +123,7 @@ final class ElasticPlacementTest {
 
     @Test
     void fullWorkersAreUpdatedInPlaceAsSuggested() {
-        Troupe web = new Troupe(3, 10).with(3, 3, "one", ROLLING).pass(5);
+        ElasticFixture web = new ElasticFixture(3, 10).with(3, 3, "one", ROLLING).pass(5);
         web.change("two", ROLLING);
         web.pass(20, serving(web, 3, 4));
         assertThat(web.state().status().why()).contains("--surge 0 --max-unavailable 1");
@@ -138,7 +138,7 @@ final class ElasticPlacementTest {
 
     @Test
     void aDrainReplacesFirstEvenWithoutSurgeOrRoom() {
-        Troupe web = new Troupe(3, 10).with(2, 2, "one", IN_PLACE).pass(5);
+        ElasticFixture web = new ElasticFixture(3, 10).with(2, 2, "one", IN_PLACE).pass(5);
         for (String worker : List.of("w1", "w2")) {
             web.bench.seed.change(
                     Type.NODE, worker, n -> n.withAvailability(NodeSpec.Availability.DRAINED));
@@ -150,7 +150,7 @@ final class ElasticPlacementTest {
 
     @Test
     void anInstanceThatServesWithoutItsAgentStaysUntilItIsReplaced() {
-        Troupe web = new Troupe(3).with(3, 3, "one", ROLLING).pass(5);
+        ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", ROLLING).pass(5);
         Map<String, String> before = web.placement();
         web.agentless.add("w1");
         web.lose("w1");
@@ -161,8 +161,8 @@ final class ElasticPlacementTest {
     @Test
     void theFirstWorkerBackFromAnOutageDoesNotGetEverything() {
         for (String zone : List.of("north", "")) {
-            Troupe web =
-                    new Troupe(3)
+            ElasticFixture web =
+                    new ElasticFixture(3)
                             .zones(List.of(zone, zone, zone))
                             .with(3, 3, "one", ROLLING)
                             .pass(5);

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What becomes of load balancers and bastions when their worker is drained. */
 final class WorkerDrainTest {
 
-    private final Troupe web = new Troupe(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+    private final ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
 
     @Test
     void aBalancerIsWithdrawnThenClosedAndComesBackOnResume() {
@@ -89,7 +89,7 @@ final class WorkerDrainTest {
     @Test
     void aBastionMovesSoThatItsWorkerCanBeRemoved() {
         web.bench.seed.create("back", new NetworkSpec("10.200.0.0/16"));
-        web.bench.seed.change(Type.CLUSTER, Troupe.WEB, WorkerDrainTest::withBastion);
+        web.bench.seed.change(Type.CLUSTER, ElasticFixture.WEB, WorkerDrainTest::withBastion);
         web.pass(5);
         String node = bastionNode();
         set(node, Availability.DRAINED);
@@ -131,7 +131,7 @@ final class WorkerDrainTest {
     }
 
     private Set<String> advertised() {
-        return ElasticNames.serving(web.bench.resources(), Troupe.WEB);
+        return ElasticNames.serving(web.bench.resources(), ElasticFixture.WEB);
     }
 
     private List<LoadBalancerSpec> balancers() {

@@ -2,7 +2,7 @@ package dev.covey.master.control.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.control.Liveness;
+import dev.covey.master.control.NodeLiveness;
 import dev.covey.master.rows.ObservedInstance;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.ContainerSpec;
@@ -36,25 +36,25 @@ final class InstancesControllerTest {
     private static final long GIBIBYTE = 1L << 30;
 
     private final Map<String, Long> beats = new HashMap<>();
-    private final Liveness heard =
-            new Liveness() {
+    private final NodeLiveness heard =
+            new NodeLiveness() {
                 @Override
                 public long since() {
                     return 0;
                 }
 
                 @Override
-                public Optional<Long> heard(String node) {
+                public Optional<Long> lastHeard(String node) {
                     return Optional.ofNullable(beats.get(node));
                 }
 
                 @Override
-                public Optional<Long> hearing(String node) {
-                    return heard(node);
+                public Optional<Long> lastTwoWayContact(String node) {
+                    return lastHeard(node);
                 }
 
                 @Override
-                public Optional<Duration> ahead(String node) {
+                public Optional<Duration> clockOffset(String node) {
                     return Optional.empty();
                 }
             };

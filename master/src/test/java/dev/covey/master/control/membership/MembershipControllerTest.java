@@ -3,7 +3,7 @@ package dev.covey.master.control.membership;
 import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.control.Liveness;
+import dev.covey.master.control.NodeLiveness;
 import dev.covey.master.rows.ObservedNode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.JoinStringSpec;
@@ -32,24 +32,24 @@ class MembershipControllerTest {
     private final EngineFixture bench =
             new EngineFixture(
                     new MembershipController(
-                            new Liveness() {
+                            new NodeLiveness() {
                                 @Override
                                 public long since() {
                                     return since;
                                 }
 
                                 @Override
-                                public Optional<Long> heard(String node) {
+                                public Optional<Long> lastHeard(String node) {
                                     return Optional.ofNullable(heard.get(node));
                                 }
 
                                 @Override
-                                public Optional<Long> hearing(String node) {
-                                    return heard(node);
+                                public Optional<Long> lastTwoWayContact(String node) {
+                                    return lastHeard(node);
                                 }
 
                                 @Override
-                                public Optional<Duration> ahead(String node) {
+                                public Optional<Duration> clockOffset(String node) {
                                     return Optional.ofNullable(ahead.get(node));
                                 }
                             },
@@ -111,7 +111,7 @@ class MembershipControllerTest {
                         2,
                         ""));
         bench.seed.status(Kind.JOIN_STRING, "j", JoinStringStatus.of(List.of("w0", "w1")));
-        bench.pass(Abandonment.WITHIN.minusSeconds(1));
+        bench.pass(AbandonedJoinCleanup.WITHIN.minusSeconds(1));
         assertThat(status().state()).isEqualTo(State.JOINING);
         assertThat(status().why()).contains("10 minutes");
 
@@ -141,7 +141,7 @@ class MembershipControllerTest {
         bench.clock.step(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(1));
         newReign();
-        bench.pass(Abandonment.WITHIN.minusSeconds(1));
+        bench.pass(AbandonedJoinCleanup.WITHIN.minusSeconds(1));
 
         assertThat(status().state()).isEqualTo(State.JOINING);
     }

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OperationsControllerTest {
-    private record Described(String type, boolean resumable) implements Job {
+    private record Described(String type, boolean resumable) implements OperationJob {
         @Override
         public List<String> stages() {
             return List.of("reach", "install", "join");
@@ -34,7 +34,7 @@ class OperationsControllerTest {
     private final EngineFixture bench =
             new EngineFixture(
                     new OperationsController(
-                            new Jobs(
+                            new JobRegistry(
                                     List.of(
                                             new Described("resumable", true),
                                             new Described("single", false)))));

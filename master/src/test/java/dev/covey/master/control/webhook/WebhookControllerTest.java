@@ -2,7 +2,7 @@ package dev.covey.master.control.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.webhook.Message;
+import dev.covey.master.webhook.WebhookMessage;
 import dev.covey.master.webhook.WebhookEffect;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -39,7 +39,7 @@ class WebhookControllerTest {
         bench.settle();
     }
 
-    private Message last() {
+    private WebhookMessage last() {
         return ((WebhookEffect) bench.started.getLast().effect()).message();
     }
 
@@ -107,7 +107,7 @@ class WebhookControllerTest {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
         bench.pass(WebhookController.SETTLED.plusSeconds(1));
-        Message first = last();
+        WebhookMessage first = last();
         bench.reign();
         assertThat(bench.started).hasSize(2);
         assertThat(last()).isEqualTo(first);

@@ -2,8 +2,8 @@ package dev.covey.master.subscription.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.Programs;
-import dev.covey.master.subscription.profile.Entry;
+import dev.covey.master.TestPrograms;
+import dev.covey.master.subscription.profile.ProfileEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +19,15 @@ import tools.jackson.databind.JsonNode;
 class ClientsTest {
     @TempDir Path folder;
 
-    static Stream<List<Entry>> entries() {
-        return Stream.of(FormatTest.SERVERS, FormatTest.SERVERS.subList(0, 1), FormatTest.NOTICE);
+    static Stream<List<ProfileEntry>> entries() {
+        return Stream.of(SubscriptionFormatTest.SERVERS, SubscriptionFormatTest.SERVERS.subList(0, 1), SubscriptionFormatTest.NOTICE);
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void singBoxTakesBothOfItsConfigurations(List<Entry> entries) throws Exception {
-        Path singBox = Programs.need("COVEY_SING_BOX", "sing-box");
-        for (Format format : List.of(Format.SING_BOX, Format.SING_BOX_TUN)) {
+    void singBoxTakesBothOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
+        Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
+        for (SubscriptionFormat format : List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
             Path file = folder.resolve(format.word() + ".json");
             Files.write(file, format.write(entries));
 
@@ -39,9 +39,9 @@ class ClientsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void xrayTakesEachOfItsConfigurations(List<Entry> entries) throws Exception {
-        Path xray = Programs.need("COVEY_XRAY", "xray");
-        JsonNode all = FormatTest.tree(FormatTest.text(Format.XRAY, entries));
+    void xrayTakesEachOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
+        Path xray = TestPrograms.need("COVEY_XRAY", "xray");
+        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         assertThat(all).hasSameSizeAs(entries);
         for (JsonNode config : all) {
             Path file = folder.resolve("xray.json");

@@ -2,9 +2,9 @@ package dev.covey.master.subscription.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.subscription.Village;
-import dev.covey.master.subscription.profile.Entry.Server;
-import dev.covey.master.subscription.profile.Target;
+import dev.covey.master.subscription.SubscriptionFixture;
+import dev.covey.master.subscription.profile.ProfileEntry.Server;
+import dev.covey.master.subscription.profile.InboundEndpoint;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -41,14 +41,14 @@ class ShareLinksTest {
                                 StringBuilder::appendCodePoint,
                                 StringBuilder::append)
                         .toString();
-        Target target =
-                new Target(
+        InboundEndpoint endpoint =
+                new InboundEndpoint(
                         HOSTS.get(random.nextInt(HOSTS.size())),
                         1 + random.nextInt(65535),
                         HOSTS.get(random.nextInt(HOSTS.size())),
-                        Village.PUBLIC_KEY,
+                        SubscriptionFixture.PUBLIC_KEY,
                         "%02x".formatted(random.nextInt(256)).repeat(1 + random.nextInt(8)));
-        return new Server(name, target, Village.credential(random.nextInt(1 << 20)));
+        return new Server(name, endpoint, SubscriptionFixture.credential(random.nextInt(1 << 20)));
     }
 
     /** Reads a link as a client would: with the platform's parser of URLs. */
@@ -69,15 +69,15 @@ class ShareLinksTest {
                 .containsEntry("fp", "chrome")
                 .containsEntry("type", "tcp");
         String host = uri.getHost().replaceAll("[\\[\\]]", "");
-        Target target =
-                new Target(
+        InboundEndpoint endpoint =
+                new InboundEndpoint(
                         host,
                         uri.getPort(),
                         get(parameters, "sni"),
                         get(parameters, "pbk"),
                         get(parameters, "sid"));
         String name = URLDecoder.decode(uri.getRawFragment(), StandardCharsets.UTF_8);
-        return new Server(name, target, uri.getUserInfo());
+        return new Server(name, endpoint, uri.getUserInfo());
     }
 
     private static String get(Map<String, String> parameters, String name) {

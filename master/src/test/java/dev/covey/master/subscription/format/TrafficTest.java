@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.Programs;
-import dev.covey.master.subscription.profile.Entry;
-import dev.covey.master.subscription.profile.Target;
+import dev.covey.master.TestPrograms;
+import dev.covey.master.subscription.profile.ProfileEntry;
+import dev.covey.master.subscription.profile.InboundEndpoint;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
 import java.io.IOException;
@@ -47,13 +47,13 @@ class TrafficTest {
     private final List<Process> processes = new ArrayList<>();
     private Path xray = Path.of("");
     private HttpServer site = HttpServer.create();
-    private List<Entry> entries = List.of();
+    private List<ProfileEntry> entries = List.of();
 
     TrafficTest() throws IOException {}
 
     @BeforeEach
     void serve() throws Exception {
-        xray = Programs.need("COVEY_XRAY", "xray");
+        xray = TestPrograms.need("COVEY_XRAY", "xray");
         site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         site.createContext(
                 "/",
@@ -68,8 +68,8 @@ class TrafficTest {
         RealityKeys keys = RealityKeys.generate(_ -> scalar);
         int port = freePort();
         start(xray, "run", "-c", write("server.json", server(port, keys.privateKey())));
-        Target target = new Target("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
-        entries = List.of(new Entry.Server("🇩🇪 Berlin", target, FormatTest.USER));
+        InboundEndpoint endpoint = new InboundEndpoint("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
+        entries = List.of(new ProfileEntry.Server("🇩🇪 Berlin", endpoint, SubscriptionFormatTest.USER));
     }
 
     @AfterEach
@@ -82,8 +82,8 @@ class TrafficTest {
 
     @Test
     void singBoxCarriesTraffic() throws Exception {
-        Path singBox = Programs.need("COVEY_SING_BOX", "sing-box");
-        ObjectNode config = (ObjectNode) FormatTest.tree(FormatTest.text(Format.SING_BOX, entries));
+        Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
+        ObjectNode config = (ObjectNode) SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
         int port = freePort();
         inbound(config).put("listen_port", port);
 
@@ -94,7 +94,7 @@ class TrafficTest {
 
     @Test
     void xrayCarriesTraffic() throws Exception {
-        JsonNode all = FormatTest.tree(FormatTest.text(Format.XRAY, entries));
+        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         ObjectNode config = (ObjectNode) all.get(0);
         int port = freePort();
         inbound(config).put("port", port);
@@ -157,8 +157,8 @@ class TrafficTest {
         ObjectNode settings = inbound.putObject("settings").put("decryption", "none");
         settings.putArray("clients")
                 .addObject()
-                .put("id", FormatTest.USER)
-                .put("flow", Target.FLOW);
+                .put("id", SubscriptionFormatTest.USER)
+                .put("flow", InboundEndpoint.FLOW);
         return inbound.putObject("streamSettings").put("network", "tcp");
     }
 

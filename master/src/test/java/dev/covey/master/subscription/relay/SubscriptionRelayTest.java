@@ -2,9 +2,9 @@ package dev.covey.master.subscription.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.subscription.Answer;
+import dev.covey.master.subscription.SubscriptionResponse;
 import dev.covey.master.subscription.SubscriptionRequest;
-import dev.covey.master.subscription.Village;
+import dev.covey.master.subscription.SubscriptionFixture;
 import dev.covey.master.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.subscription.relay.RelayProtocol.LookupRequest;
 import dev.covey.model.HostPort;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class SubscriptionRelayTest {
 
-    private final Village village = new Village();
+    private final SubscriptionFixture fixture = new SubscriptionFixture();
     private final List<CheckRequest> checks = new ArrayList<>();
     private final Path directory;
     private SubscriptionRelay relay;
@@ -45,22 +45,22 @@ final class SubscriptionRelayTest {
 
     SubscriptionRelayTest(@TempDir Path directory) {
         this.directory = directory;
-        village.seed.route("west");
-        village.worker("w1").inbound("i1", "Berlin", "w1", "west").user(1).user(2).user(3).user(4);
+        fixture.seed.route("west");
+        fixture.worker("w1").inbound("i1", "Berlin", "w1", "west").user(1).user(2).user(3).user(4);
         relay = boot();
     }
 
     private SubscriptionRelay boot() {
         return new SubscriptionRelay(
-                this::post, new ProfileCache(directory, 4, village.clock, IdGenerator.secure()::secret));
+                this::post, new ProfileCache(directory, 4, fixture.clock, IdGenerator.secure()::secret));
     }
 
     private Optional<byte[]> post(String path, byte[] json) {
         if (!masterUp) {
             return Optional.empty();
         }
-        RelayResponder master = new RelayResponder(village.subscriptions);
-        StoreView view = village.store.view();
+        RelayResponder master = new RelayResponder(fixture.subscriptions);
+        StoreView view = fixture.store.view();
         if (path.equals(RelayProtocol.LOOKUP)) {
             return Optional.of(
                     Json.bytes(master.lookup(view, Json.read(json, LookupRequest.class))));
@@ -69,10 +69,10 @@ final class SubscriptionRelayTest {
         return Optional.of(Json.bytes(master.check(new Resources(view), checks.getLast())));
     }
 
-    private Answer get(int user, Optional<String> format) {
+    private SubscriptionResponse get(int user, Optional<String> format) {
         return relay.answer(
                 new SubscriptionRequest(
-                        Village.token(user), format, Optional.empty(), Optional.empty()));
+                        SubscriptionFixture.token(user), format, Optional.empty(), Optional.empty()));
     }
 
     private List<Integer> statuses(Integer... users) {
@@ -80,13 +80,13 @@ final class SubscriptionRelayTest {
     }
 
     private Path file(int user) {
-        return directory.resolve(BearerTokens.hash(Village.token(user)));
+        return directory.resolve(BearerTokens.hash(SubscriptionFixture.token(user)));
     }
 
     private void assertSameAsMaster(String format) {
         assertThat(get(1, Optional.of(format)))
                 .usingRecursiveComparison()
-                .isEqualTo(village.get(1, format));
+                .isEqualTo(fixture.get(1, format));
     }
 
     @Test
@@ -99,15 +99,15 @@ final class SubscriptionRelayTest {
         List.of("base64", "sing-box", "xray", "mihomo", "html", "unknown")
                 .forEach(this::assertSameAsMaster);
         assertThat(statuses(2, 99)).containsExactly(503, 503);
-        assertThat(file(1)).content().doesNotContain(Village.token(1), Village.credential(1));
+        assertThat(file(1)).content().doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
     }
 
     @Test
     void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
-        village.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
-        village.seed.commit(new TransactionBuilder(village.store.view()).delete(village.found(2)));
-        village.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
+        fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
+        fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
+        fixture.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
 
         relay.dropInvalidCopies();
         masterUp = false;
@@ -121,7 +121,7 @@ final class SubscriptionRelayTest {
         assertThat(statuses(1)).containsOnly(200);
         relay = boot();
         relay.dropInvalidCopies();
-        village.counted(1, 1, 1, 2);
+        fixture.counted(1, 1, 1, 2);
         relay.dropInvalidCopies();
 
         assertThat(checks).map(check -> check.hashes().size()).containsExactly(0, 1, 0);
@@ -130,7 +130,7 @@ final class SubscriptionRelayTest {
     @Test
     void aNoticeIsRelayedAndDeletesTheCopy() {
         assertSameAsMaster("links");
-        village.node("w1", NodeStatus.State.LOST);
+        fixture.node("w1", NodeStatus.State.LOST);
 
         assertSameAsMaster("links");
         assertThat(file(1)).doesNotExist();
@@ -138,14 +138,14 @@ final class SubscriptionRelayTest {
 
     @Test
     void evictedDamagedExpiredAndOldCopiesAreNotServed() throws IOException {
-        village.user(5, 0, Optional.of(village.clock.instant().plusSeconds(60)));
+        fixture.user(5, 0, Optional.of(fixture.clock.instant().plusSeconds(60)));
         assertThat(statuses(1, 2, 3, 4, 5)).containsOnly(200);
         masterUp = false;
         Files.writeString(file(2), Files.readString(file(3)));
-        village.clock.advance(Duration.ofDays(1));
+        fixture.clock.advance(Duration.ofDays(1));
 
         assertThat(statuses(1, 2, 3, 5)).containsExactly(503, 503, 200, 503);
-        village.clock.advance(Duration.ofDays(7));
+        fixture.clock.advance(Duration.ofDays(7));
         assertThat(statuses(3)).containsExactly(503);
     }
 
@@ -154,7 +154,7 @@ final class SubscriptionRelayTest {
         assertThat(get(1, Optional.empty()).headers()).doesNotContainKey("New-Url");
         StableAddress virtualIp =
                 StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
-        village.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
+        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
         assertThat(link())
                 .as("the certificate is for the name")
                 .startsWith("https://m1.example:8443/");
@@ -162,7 +162,7 @@ final class SubscriptionRelayTest {
         assertThat(link()).startsWith("https://192.0.2.9:8443/sub/");
 
         StableAddress named = virtualIp.withBalancer(Optional.of(new HostPort("vpn.example", 443)));
-        village.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(named));
+        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(named));
         assertThat(link()).startsWith("https://vpn.example/sub/");
         assertThat(get(1, Optional.empty()).headers())
                 .containsEntry("New-Url", link())
@@ -171,14 +171,14 @@ final class SubscriptionRelayTest {
 
     @Test
     void theFallbackIsAnotherNodeThatTheUserMayKnow() {
-        village.worker("hidden");
-        String path = ":8443/sub/" + Village.token(1);
+        fixture.worker("hidden");
+        String path = ":8443/sub/" + SubscriptionFixture.token(1);
 
         assertThat(headersAt("m1.example:8443"))
                 .containsEntry("Fallback-Url", "https://w1.example" + path);
         assertThat(headersAt("w1.example:8443"))
                 .containsEntry("Fallback-Url", "https://m1.example" + path);
-        assertThat(Village.text(village.get(1, "html")))
+        assertThat(SubscriptionFixture.text(fixture.get(1, "html")))
                 .contains("w1.example" + path)
                 .doesNotContain("hidden.example");
     }
@@ -193,23 +193,23 @@ final class SubscriptionRelayTest {
 
     private CertificateTemplate order() {
         return RelayCertificateOrder.of(
-                new Resources(village.store.view()), "village", "w1", P256Key.generate().publicKey());
+                new Resources(fixture.store.view()), "village", "w1", P256Key.generate().publicKey());
     }
 
     private Map<String, String> headersAt(String host) {
         Optional<String> none = Optional.empty();
         return relay.answer(
                         new SubscriptionRequest(
-                                Village.token(1), none, none, none, Optional.of(host)))
+                                SubscriptionFixture.token(1), none, none, none, Optional.of(host)))
                 .headers();
     }
 
     private String link() {
-        return village.subscriptions.links(village.found(1)).subscriptionUrl();
+        return fixture.subscriptions.links(fixture.found(1)).subscriptionUrl();
     }
 
     private void setPublicAddress(String id, String host) {
-        village.seed.change(
+        fixture.seed.change(
                 Type.NODE,
                 id,
                 node -> Json.read(Json.tree(node).put("publicAddress", host), NodeSpec.class));

@@ -1,0 +1,364 @@
+package dev.covey.master.dispatch;
+
+import com.google.protobuf.ByteString;
+import dev.covey.master.rows.KeyChange;
+import dev.covey.master.rows.ObservedAddresses;
+import dev.covey.master.rows.ObservedBalancer;
+import dev.covey.master.rows.ObservedNode;
+import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.rows.UsageMark;
+import dev.covey.model.Epoch;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Type;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.AskFull;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.EpochMark;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.Masters;
+import dev.covey.wire.v1.Register;
+import dev.covey.wire.v1.ReportSeen;
+import dev.covey.wire.v1.StatusReport;
+import dev.covey.wire.v1.Welcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles the messages that agents send to the active master. For one thread. */
+final class AgentSessionHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentSessionHandler.class);
+    private static final int HEARTBEAT_MILLIS = 1000;
+    private static final int MAX_ITEMS_A_REPORT = 1_000;
+    private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_FULL_SETS = Duration.ofSeconds(1);
+    private static final Set<NodeRole> WORKER_ONLY = Set.of(NodeRole.WORKER);
+
+    private final DispatchContext context;
+    private final CertificateRenewalHandler renewals;
+    private final DuplicateDetector duplicates;
+    private final AlertEvents alerts;
+    private final UsageReportHandler handler;
+    private final ProbeCoordinator probes;
+    private final Supplier<Masters> masters;
+    private final Consumer<AgentSession> welcomed;
+
+    /**
+     * Creates the handler.
+     *
+     * @param welcomed called after the welcome to send further initial messages
+     */
+    AgentSessionHandler(
+            DispatchContext context,
+            DispatchMailbox mailbox,
+            UsageReportHandler handler,
+            ProbeCoordinator probes,
+            Supplier<Masters> masters,
+            Consumer<AgentSession> welcomed) {
+        this.welcomed = welcomed;
+        this.context = context;
+        this.renewals = new CertificateRenewalHandler(context, mailbox);
+        this.duplicates = new DuplicateDetector(context);
+        this.alerts = new AlertEvents(context);
+        this.handler = handler;
+        this.probes = probes;
+        this.masters = masters;
+    }
+
+    /** Handles one message from an agent. */
+    void handle(AgentSession session, FromAgent message) {
+        session.heard = context.now().getAsLong();
+        boolean greeting = message.getMessageCase() == FromAgent.MessageCase.REGISTER;
+        if (greeting == session.isOpen()) {
+            session.refuse(
+                    "malformed",
+                    "Expected exactly one registration, as the first message.",
+                    false,
+                    null);
+            return;
+        }
+        switch (message.getMessageCase()) {
+            case REGISTER -> register(session, message.getRegister());
+            case HEARTBEAT -> heartbeat(session, message.getHeartbeat());
+            case REPORT -> report(session, message.getReport());
+            case USAGE -> handler.handle(session, message.getUsage());
+            case ASK_FULL -> askFull(session, message.getAskFull());
+            case RENEWAL -> renewals.asked(session, message.getRenewal());
+            case HELD -> renewals.held(session, message.getHeld());
+            case PROBES -> probes.reported(session, message.getProbes());
+            case MESSAGE_NOT_SET -> LOG.debug("node {} sent an unknown message", session.node());
+        }
+    }
+
+    /** Confirms leadership first: a deposed master must not admit or permanently reject a node. */
+    private void register(AgentSession session, Register register) {
+        context.barrier()
+                .then(
+                        session.key("register"),
+                        () -> {
+                            if (session.state == AgentSession.State.GREETING) {
+                                admit(session, register);
+                            }
+                        });
+    }
+
+    private void admit(AgentSession session, Register register) {
+        Optional<Resource<NodeSpec, NodeStatus>> node = context.member(session.node());
+        if (node.isEmpty()) {
+            session.refuse("removed", gone(session.node()), true, masters.get());
+        } else if (!isPinned(node.get(), session.caller().keyPin())) {
+            LOG.warn("node {} connected with a key that is not pinned", session.node());
+            session.refuse("key_mismatch", "Another key is pinned for this node.", false, null);
+        } else if (epoch(register.getEpoch()).compareTo(context.term().epoch()) > 0) {
+            session.refuse(
+                    "epoch_behind",
+                    "This master is in epoch "
+                            + context.term().epoch()
+                            + ", but the node has seen a later one.",
+                    false,
+                    null);
+        } else if (duplicates.admit(session, register, node.get())) {
+            open(session, register);
+        }
+    }
+
+    private boolean isPinned(Resource<NodeSpec, NodeStatus> node, String pin) {
+        return KeyChange.fits(context.ports().store().view(), node, pin);
+    }
+
+    /** Explains why a node is unknown: it was removed, or dropped by a forced recovery. */
+    private String gone(String node) {
+        StoreView view = context.ports().store().view();
+        List<RecoveryRecord> all = RecoveryRecord.all(view);
+        return RecoveryRecord.without(view, node)
+                .or(() -> all.isEmpty() ? Optional.empty() : Optional.of(all.getLast()))
+                .map(recovery -> recovery.explanation(node))
+                .orElse("This node was removed from the cluster.");
+    }
+
+    private static Epoch epoch(EpochMark mark) {
+        return new Epoch(mark.getIncarnation(), mark.getTerm());
+    }
+
+    private void open(AgentSession session, Register register) {
+
+        context.sessions().open(session).ifPresent(AgentSessionHandler::replace);
+        session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
+        context.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
+        session.probes = register.getProbes();
+        forgetWithdrawnBalancers(session.node());
+        welcomed.accept(session);
+        feed(session, feed -> feed.start(register.getAppliedHash()));
+        ObservedNode before = ObservedNode.of(context.ports().store().view(), session.node());
+        session.alerts = before.alerts();
+        context.reports()
+                .write(
+                        new ObservedNode(
+                                        register.getVersion(),
+                                        before.warnings(),
+                                        before.capacity(),
+                                        before.alerts())
+                                .put(session.node()));
+        beat(session, register.getClockMillis());
+    }
+
+    /** Starts sending a node's assignments once the catalog has caught up with the store. */
+    private void feed(AgentSession session, Consumer<AssignmentFeed> begin) {
+        context.watchBarrier()
+                .then(
+                        session.key("feed"),
+                        context.ports().store().view().revision(),
+                        () -> begin.accept(context.sessions().touch(session)));
+    }
+
+    /**
+     * The worker may have rebooted, so its load balancers must report before they are offered
+     * again.
+     */
+    private void forgetWithdrawnBalancers(String node) {
+        for (var balancer : context.resources().list(Type.LOAD_BALANCER)) {
+            if (balancer.spec().node().equals(node) && balancer.spec().drain().isPresent()) {
+                context.reports().write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
+            }
+        }
+    }
+
+    private static void replace(AgentSession old) {
+        old.refuse("replaced", "A newer session of this node replaced this one.", false, null);
+    }
+
+    /** Creates an event about a node. */
+    static EventSpec nodeEvent(Severity severity, String reason, String node, String text) {
+        return new EventSpec(severity, reason, new Key(Kind.NODE, node).toString(), text);
+    }
+
+    private Welcome welcome(AgentSession session) {
+        Epoch epoch = context.term().epoch();
+        Welcome.Builder welcome =
+                Welcome.newBuilder()
+                        .setEpoch(
+                                EpochMark.newBuilder()
+                                        .setIncarnation(epoch.incarnation())
+                                        .setTerm(epoch.term()))
+                        .setSession(session.id)
+                        .setHeartbeatMillis(HEARTBEAT_MILLIS)
+                        .setClusterMillis(context.ports().time().now().toEpochMilli())
+                        .setMasters(masters.get());
+        List<UsageMark.Last> newestFirst = context.ledger().committed(session.node()).all();
+        newestFirst.reversed().forEach(last -> welcome.addCommitted(UsageReportHandler.mark(last)));
+        return welcome.build();
+    }
+
+    private void heartbeat(AgentSession session, Heartbeat heartbeat) {
+        beat(session, heartbeat.getClockMillis());
+        context.heartbeats().recordTwoWayContact(session.node(), context.ports().time().nanos());
+        context.ports()
+                .metrics()
+                .update(
+                        HeartbeatMetricsParser.of(
+                                session.node(),
+                                heartbeat.getMetrics(),
+                                new HeartbeatMetricsParser.Arrival(
+                                        context.ports().time().now(),
+                                        ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
+                                inbound -> isHere(session, new Key(Kind.INBOUND, inbound))));
+        context.barrier()
+                .then(
+                        session.key("heartbeat"),
+                        () ->
+                                session.send(
+                                        FromMaster.newBuilder()
+                                                .setHeartbeat(seen(session, heartbeat))));
+    }
+
+    private HeartbeatSeen seen(AgentSession session, Heartbeat heartbeat) {
+        return HeartbeatSeen.newBuilder()
+                .setSeq(heartbeat.getSeq())
+                .setClusterMillis(context.ports().time().now().toEpochMilli())
+                .addAllSingletons(context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
+                .build();
+    }
+
+    private void beat(AgentSession session, long clockMillis) {
+        String node = session.node();
+        Instant wall = Instant.ofEpochMilli(clockMillis);
+        // Read the clock again: the step's time is stale if the machine was paused.
+        long nanos = context.ports().time().nanos();
+        if (!node.equals(context.term().self())
+                && context.member(node)
+                        .filter(n -> !n.spec().roles().equals(WORKER_ONLY))
+                        .isPresent()) {
+            context.ports().time().recordPeerTime(node, wall);
+        }
+        boolean silent =
+                context.heartbeats()
+                        .beat(node, nanos, ahead(wall))
+                        .filter(before -> nanos - before < SILENCE.toNanos())
+                        .isEmpty();
+        if (silent) {
+            context.awake().accept(node);
+        }
+    }
+
+    private Optional<Duration> ahead(Instant wall) {
+        ClusterTime time = context.ports().time();
+        Instant now = time.now();
+        return time.settling() ? Optional.empty() : Optional.of(Duration.between(now, wall));
+    }
+
+    private boolean isHere(AgentSession session, Key thing) {
+        return context.catalog().nodeOf(thing).equals(Optional.of(session.node()));
+    }
+
+    private void report(AgentSession session, StatusReport report) {
+        if (report.getItemsCount() <= MAX_ITEMS_A_REPORT) {
+            report.getItemsList().forEach(item -> noted(session, item));
+        }
+        alerts.update(session, report);
+        ObservedNode node = ObservedNode.of(context.ports().store().view(), session.node());
+        context.reports()
+                .write(
+                        new ObservedNode(
+                                        node.version(),
+                                        report.getWarningsList(),
+                                        capacity(report),
+                                        session.alerts)
+                                .put(session.node()));
+        context.reports()
+                .then(
+                        session.key("report"),
+                        () ->
+                                session.send(
+                                        FromMaster.newBuilder()
+                                                .setReport(
+                                                        ReportSeen.newBuilder()
+                                                                .setSeq(report.getSeq()))));
+    }
+
+    private static Optional<ObservedNode.Capacity> capacity(StatusReport report) {
+        Capacity said = report.getCapacity();
+        return report.hasCapacity()
+                ? Optional.of(
+                        new ObservedNode.Capacity(
+                                said.getCpuMillis(),
+                                said.getMemoryBytes(),
+                                said.getDiskBytes(),
+                                said.getContainers(),
+                                said.getLeash(),
+                                said.getBalancer(),
+                                said.getTunnelKey()))
+                : Optional.empty();
+    }
+
+    private void noted(AgentSession session, ItemStatus item) {
+        String key = item.getKey();
+        String id = key.substring(key.indexOf('/') + 1);
+        for (Kind kind : AssignmentBuilder.KINDS) {
+            Key thing = new Key(kind, id);
+            if (key.equals(thing.toString())
+                    && isHere(session, thing)
+                    && ObservedStatusRows.row(thing).isPresent()) {
+                context.reports().write(ObservedStatusRows.put(session.node(), thing, item));
+            }
+        }
+    }
+
+    private void askFull(AgentSession session, AskFull ask) {
+        long nanos = context.now().getAsLong();
+        LOG.info(
+                "node {} requested a full set, its hash is {}",
+                session.node(),
+                hex(ask.getAppliedHash()));
+        if (session.asked != Long.MIN_VALUE
+                && nanos - session.asked < BETWEEN_FULL_SETS.toNanos()) {
+            session.refuse("too_often", "Expected at most one full set a second.", false, null);
+            return;
+        }
+        session.asked = nanos;
+        feed(session, AssignmentFeed::startOver);
+    }
+
+    private static String hex(ByteString bytes) {
+        return HexFormat.of()
+                .formatHex(bytes.substring(0, Math.min(4, bytes.size())).toByteArray());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.covey.master.fleet;
+
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.command.fleet.LinkCluster;
+import dev.covey.master.control.operations.OperationJob;
+import dev.covey.master.control.operations.JobContext;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import java.util.List;
+import java.util.Objects;
+
+/** Checks a newly linked cluster and reports its status. */
+public final class LinkCheckJob implements OperationJob {
+
+    private static final String LOOK = "Look";
+
+    private final RemoteClient client;
+    private final StoreSealer seals;
+
+    /** Creates the job. */
+    public LinkCheckJob(RemoteClient client, StoreSealer seals) {
+        this.client = client;
+        this.seals = seals;
+    }
+
+    @Override
+    public String type() {
+        return LinkCluster.TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(LOOK);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        context.stage(LOOK);
+        String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
+        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
+        LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
+        context.log(
+                "'%s' is %s: %d masters, %d workers, %d users"
+                        .formatted(
+                                snapshot.name(),
+                                EnumNames.of(snapshot.status().state()),
+                                snapshot.counts().masters(),
+                                snapshot.counts().workers(),
+                                snapshot.counts().users()));
+        return cluster.id();
+    }
+}

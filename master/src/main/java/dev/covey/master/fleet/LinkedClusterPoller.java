@@ -1,0 +1,86 @@
+package dev.covey.master.fleet;
+
+import dev.covey.master.command.StoreSealer;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.TaskRunner;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Polls the linked clusters; it runs on every master, because each serves the API. One cluster that
+ * is slow delays no other.
+ */
+public final class LinkedClusterPoller {
+
+    private static final Duration BETWEEN = Duration.ofSeconds(5);
+
+    private final Supplier<Resources> resources;
+    private final RemoteClient client;
+    private final StoreSealer seals;
+    private final LinkedClusterCache cache;
+    private final InstantSource time;
+    private final Set<String> busy = ConcurrentHashMap.newKeySet();
+
+    /** Creates a poller that caches the state of the linked clusters in {@code resources}. */
+    public LinkedClusterPoller(
+            Supplier<Resources> resources,
+            RemoteClient client,
+            StoreSealer seals,
+            LinkedClusterCache cache,
+            InstantSource time) {
+        this.resources = resources;
+        this.client = client;
+        this.seals = seals;
+        this.cache = cache;
+        this.time = time;
+    }
+
+    /** Starts polling. */
+    public TaskRunner.Cancel start(TaskRunner tasks) {
+        return tasks.every(BETWEEN, () -> round(tasks));
+    }
+
+    private void round(TaskRunner tasks) {
+        List<Resource<ClusterSpec, ClusterStatus>> linked =
+                resources.get().list(Type.CLUSTER).stream()
+                        .filter(c -> c.spec().remote().filter(r -> !r.archived()).isPresent())
+                        .toList();
+        cache.keep(linked.stream().map(Resource::id).collect(Collectors.toSet()));
+        client.keep(
+                linked.stream()
+                        .flatMap(c -> c.spec().remote().stream())
+                        .map(remote -> remote.caDigest())
+                        .collect(Collectors.toSet()));
+        for (Resource<ClusterSpec, ClusterStatus> cluster : linked) {
+            if (busy.add(cluster.id())) {
+                tasks.execute(() -> poll(cluster));
+            }
+        }
+    }
+
+    private void poll(Resource<ClusterSpec, ClusterStatus> cluster) {
+        try {
+            LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
+            if (!snapshot.cluster().equals(cluster.id())) {
+                throw new ProblemException(
+                        new Problem.Failed("another_cluster", "Another cluster answers there."));
+            }
+            cache.seen(cluster.id(), snapshot);
+        } catch (ProblemException e) {
+            cache.missed(cluster.id(), e.problem().message(), time.instant());
+        } finally {
+            busy.remove(cluster.id());
+        }
+    }
+}
