@@ -53,12 +53,12 @@ final class AnswersTest {
                     String next = page < 2 ? ",\"continue\":\"p" + (page + 1) + "\"" : "";
                     return Answer.json("{\"items\":[" + items + "]" + next + "}");
                 });
-        Line.Ended ended = Line.run(directory, "user", "list");
+        CliRunner.Ended ended = CliRunner.run(directory, "user", "list");
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.out().lines()).hasSize(3001);
         assertThat(ended.lastLine()).startsWith("u2999");
 
-        Line.Ended json = Line.run(directory, "user", "list", "-o", "json");
+        CliRunner.Ended json = CliRunner.run(directory, "user", "list", "-o", "json");
         var whole = Json.readTree(Json.utf8(json.out()));
         assertThat(whole.path("items").size()).isEqualTo(3000);
         assertThat(whole.has("continue")).isFalse();
@@ -73,7 +73,7 @@ final class AnswersTest {
         master.answer(_ -> Answer.problem(status, "some_code"));
         for (List<String> command :
                 Stream.concat(Stream.of(List.of("user", "list")), WRITES.stream()).toList()) {
-            Line.Ended ended = Line.run(directory, command);
+            CliRunner.Ended ended = CliRunner.run(directory, command);
             assertThat(ended.exit()).as(command.toString()).isEqualTo(exit);
             assertThat(ended.err()).isEqualTo("covey: Expected better, but no. Do it.\n");
             assertThat(ended.out()).isEmpty();
@@ -85,7 +85,7 @@ final class AnswersTest {
         master.answer(_ -> Answer.NONE);
         for (List<String> write : WRITES) {
             int before = master.asked().size();
-            Line.Ended ended = Line.run(directory, write);
+            CliRunner.Ended ended = CliRunner.run(directory, write);
             assertThat(ended.exit()).as(write.toString()).isEqualTo(7);
             assertThat(ended.err()).contains("may have been done").contains("before you repeat");
             assertThat(ended.err().lines()).hasSize(1);
@@ -93,14 +93,14 @@ final class AnswersTest {
                     .doesNotContainNull()
                     .containsOnly(master.asked().getLast().requestId());
         }
-        assertThat(Line.run(directory, "user", "list").exit()).isEqualTo(6);
+        assertThat(CliRunner.run(directory, "user", "list").exit()).isEqualTo(6);
     }
 
     @Test
     void aWriteThatWasNeverSentWasNotDone() {
         master.close();
         for (List<String> write : WRITES) {
-            Line.Ended ended = Line.run(directory, write);
+            CliRunner.Ended ended = CliRunner.run(directory, write);
             assertThat(ended.exit()).as(write.toString()).isEqualTo(6);
             assertThat(ended.err()).doesNotContain("may have been done");
         }
@@ -118,7 +118,7 @@ final class AnswersTest {
     void theValueThatAScriptWantsIsAloneOnStandardOutput(String row) {
         String[] parts = row.split("#");
         master.answer(_ -> Answer.json(parts[1].replace('\'', '"')));
-        Line.Ended ended = Line.run(directory, parts[0].split(" "));
+        CliRunner.Ended ended = CliRunner.run(directory, parts[0].split(" "));
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.out()).isEqualTo(parts[2] + "\n");
     }
@@ -143,7 +143,7 @@ final class AnswersTest {
             })
     void aProgramReadsOneDocumentOnStandardOutput(String command) {
         master.answer(_ -> Answer.json("{\"id\":\"x\",\"items\":[],\"links\":[]}"));
-        Line.Ended ended = Line.run(directory, (command + " -o json").split(" "));
+        CliRunner.Ended ended = CliRunner.run(directory, (command + " -o json").split(" "));
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.err()).isEmpty();
         assertThat(Json.readTree(Json.utf8(ended.out())).isObject()).isTrue();
@@ -164,7 +164,7 @@ final class AnswersTest {
                                 .formatted(parts[0], parts[1], parts[2])
                         + "'mayLose':%s,'fatalZones':[%s]}}".formatted(parts[3], parts[4]);
         master.answer(_ -> Answer.json(quorum.replace('\'', '"')));
-        Line.Ended ended = Line.run(directory, "quorum", "show");
+        CliRunner.Ended ended = CliRunner.run(directory, "quorum", "show");
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.out()).contains(parts[5], parts[6]);
         assertThat(ended.err().contains("covey quorum recover")).isEqualTo(parts[0].isEmpty());
@@ -172,8 +172,8 @@ final class AnswersTest {
 
     @Test
     void aNodesLinksAreSentAsGiven() {
-        Line.Ended ended =
-                Line.run(
+        CliRunner.Ended ended =
+                CliRunner.run(
                         directory,
                         "node readdress n --link1 10.0.0.7,priority=20 --link0 h.example"
                                 .split(" "));
@@ -187,7 +187,7 @@ final class AnswersTest {
                         {"links":[{"number":0,"address":"h.example","priority":0},\
                         {"number":1,"address":"10.0.0.7","priority":20}]}\
                         """);
-        assertThat(Line.run(directory, "node", "readdress", "n", "--link0", "a,b").exit())
+        assertThat(CliRunner.run(directory, "node", "readdress", "n", "--link0", "a,b").exit())
                 .isEqualTo(2);
     }
 
@@ -205,9 +205,9 @@ final class AnswersTest {
                                                       + "[{'number':1,'address':'10.0.0.1',"
                                                       + "'priority':5}]},{'id':'b','name':'two'}]}")
                                         .replace('\'', '"')));
-        assertThat(Line.run(directory, "links").out())
+        assertThat(CliRunner.run(directory, "links").out())
                 .containsPattern("one +1 +10.0.0.1 +5 +1 of 1 +0 of 1 +1.3 ms +25 %");
-        assertThat(Line.run(directory, "links", "-o", "json").out())
+        assertThat(CliRunner.run(directory, "links", "-o", "json").out())
                 .contains("\"seenBy\"", "\"node\":\"two\"");
     }
 
@@ -218,8 +218,8 @@ final class AnswersTest {
                 "{'code':'host_key_unconfirmed','detail':'no','hostKey':'%s'}".formatted(key);
         master.answer(_ -> new Answer(409, problem.replace('\'', '"')));
         Path file = Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\n");
-        Line.Ended ended =
-                Line.run(directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
+        CliRunner.Ended ended =
+                CliRunner.run(directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
         assertThat(ended.exit()).isEqualTo(4);
         assertThat(ended.err()).contains("--host-key " + key).contains("ssh-keygen");
     }
@@ -231,8 +231,8 @@ final class AnswersTest {
                     + "'status':{'state':'Running'}}";
         master.answer(_ -> Answer.json(operation.replace('\'', '"')));
         Path file = Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\n");
-        Line.Ended ended =
-                Line.run(
+        CliRunner.Ended ended =
+                CliRunner.run(
                         directory,
                         "operation",
                         "retry",
@@ -283,7 +283,7 @@ final class AnswersTest {
                         2,
                         "Failed",
                         List.of("Debian 11", "Expected more.", "Debian 12", "Expected less.")));
-        Line.Ended ended = Line.run(directory, "operation", "retry", "op");
+        CliRunner.Ended ended = CliRunner.run(directory, "operation", "retry", "op");
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.err())
                 .isEqualTo(
@@ -303,7 +303,7 @@ final class AnswersTest {
                 operation(2, "Running", log.subList(0, 200)),
                 operation(2, "Running", log.subList(150, 350)),
                 operation(2, "Succeeded", log.subList(250, 450)));
-        Line.Ended ended = Line.run(directory, "operation", "retry", "op");
+        CliRunner.Ended ended = CliRunner.run(directory, "operation", "retry", "op");
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.err().lines().filter(l -> l.startsWith("  ")).map(String::strip))
                 .isEqualTo(log);
@@ -315,7 +315,7 @@ final class AnswersTest {
         master.answer(_ -> Answer.json(body));
         for (String command :
                 List.of("user list", "user show x", "status", "masters", "quorum show", "nodes")) {
-            Line.Ended ended = Line.run(directory, command.split(" "));
+            CliRunner.Ended ended = CliRunner.run(directory, command.split(" "));
             assertThat(ended.err()).doesNotContain("Exception").doesNotContain("should not");
             assertThat(ended.exit()).isLessThan(8);
         }

@@ -59,7 +59,7 @@ final class BadInputTest {
                                     ? Answer.problem(400, "malformed_request")
                                     : Answer.problem(404, "not_found"));
             List<String> all = rubbish();
-            leaves(Line.commands(), List.of(), command -> everyPlace(command, all));
+            leaves(CliRunner.commands(), List.of(), command -> everyPlace(command, all));
         }
     }
 
@@ -124,9 +124,9 @@ final class BadInputTest {
         all.add(all.indexOf("--"), "--data-dir=" + directory);
         String name = words.getFirst();
         boolean fresh = name.equals("status");
-        Line.Ended ended =
-                Line.run(
-                        fresh ? Line.commands(name) : lines.computeIfAbsent(name, Line::commands),
+        CliRunner.Ended ended =
+                CliRunner.run(
+                        fresh ? CliRunner.commands(name) : lines.computeIfAbsent(name, CliRunner::commands),
                         all);
         String said = ended.err();
         assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("should not");
@@ -156,8 +156,8 @@ final class BadInputTest {
                 List.of("/dev/null", binary.toString(), "/nowhere", directory.toString());
         try (FakeMaster master = new FakeMaster(directory)) {
             for (String file : files) {
-                Line.Ended ended =
-                        Line.run(directory, "node", "connect", "192.0.2.7", "--key", file);
+                CliRunner.Ended ended =
+                        CliRunner.run(directory, "node", "connect", "192.0.2.7", "--key", file);
                 assertThat(ended.exit()).as(file).isEqualTo(2);
                 assertThat(ended.err()).as(file).contains(file);
             }

@@ -40,28 +40,28 @@ final class FleetCommandsTest {
     @Test
     void anotherClusterIsAskedWithEveryCommandAboutIt() {
         for (String name : new String[] {"b", "b c"}) {
-            Line.Ended ended = Line.run(directory, "user", "show", "ann", "--cluster", name);
+            CliRunner.Ended ended = CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
             assertThat(ended.exit()).as(ended.err()).isZero();
             assertThat(last()).isEqualTo("/v1/clusters/b%20c/b/users/ann");
         }
-        assertThat(Line.run(directory, "user", "show", "ann", "--cluster", "own").exit()).isZero();
+        assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own").exit()).isZero();
         assertThat(last()).isEqualTo("/v1/clusters/self/users/ann");
-        assertThat(Line.run(directory, "nodes", "--cluster", "nobody").exit()).isEqualTo(3);
+        assertThat(CliRunner.run(directory, "nodes", "--cluster", "nobody").exit()).isEqualTo(3);
     }
 
     @Test
     void whatEachClusterKeepsItselfIsNotAskedThroughAnother() {
-        Line.Ended ended = Line.run(directory, "token", "list", "--cluster", "b");
+        CliRunner.Ended ended = CliRunner.run(directory, "token", "list", "--cluster", "b");
         assertThat(ended.exit()).isEqualTo(2);
         assertThat(ended.err()).contains("Ask it with --server");
     }
 
     @Test
     void theClusterMayStandBeforeTheCommand() {
-        assertThat(Cli.ordered("--cluster", "b", "user", "show", "ann"))
+        assertThat(CliFactory.ordered("--cluster", "b", "user", "show", "ann"))
                 .containsExactly("user", "show", "ann", "--cluster", "b");
-        assertThat(Cli.ordered("user", "list")).containsExactly("user", "list");
-        assertThat(Cli.ordered("--cluster", "b")).containsExactly("--cluster", "b");
+        assertThat(CliFactory.ordered("user", "list")).containsExactly("user", "list");
+        assertThat(CliFactory.ordered("--cluster", "b")).containsExactly("--cluster", "b");
     }
 
     @Test
@@ -71,11 +71,11 @@ final class FleetCommandsTest {
         String[] command = {
             "cluster", "link", "https://h:8443", "https://i", "--ca-digest", digest, "--no-wait"
         };
-        assertThat(Line.run(directory, command).exit()).isEqualTo(2);
+        assertThat(CliRunner.run(directory, command).exit()).isEqualTo(2);
         String[] whole = java.util.Arrays.copyOf(command, command.length + 2);
         whole[command.length] = "--token-file";
         whole[command.length + 1] = file.toString();
-        Line.Ended ended = Line.run(directory, whole);
+        CliRunner.Ended ended = CliRunner.run(directory, whole);
         assertThat(ended.exit()).as(ended.err()).isZero();
         var link = Json.readTree(Json.utf8(master.asked().getLast().body())).path("link");
         assertThat(link.path("address").asString()).isEqualTo("https://h:8443");

@@ -1,7 +1,7 @@
 package dev.covey.dist;
 
-import dev.covey.cli.Cli;
-import dev.covey.cli.command.Root;
+import dev.covey.cli.CliFactory;
+import dev.covey.cli.command.RootCommand;
 import dev.covey.dist.command.NodeCommandLine;
 import dev.covey.dist.doctor.LocalStatus;
 import dev.covey.dist.program.Logging;
@@ -33,11 +33,11 @@ public final class Main {
     }
 
     private static int run(String[] arguments) {
-        var commands = Cli.commands(Clock.system());
+        var commands = CliFactory.commands(Clock.system());
         NodeCommandLine.addTo(commands);
-        String[] words = Cli.ordered(arguments);
-        CommandLine line = Cli.commandLine(Version.text(), commands, words);
-        line.<Root>getCommand().statusFrom(new LocalStatus(Clock.system()));
+        String[] words = CliFactory.ordered(arguments);
+        CommandLine line = CliFactory.commandLine(Version.text(), commands, words);
+        line.<RootCommand>getCommand().statusFrom(new LocalStatus(Clock.system()));
         return line.execute(words);
     }
 

@@ -1,6 +1,6 @@
 package dev.covey.bench;
 
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import dev.covey.dist.lab.Shell;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -68,7 +68,7 @@ final class FailoverBench {
             longestNanos.accumulateAndGet(now - writtenAt, Math::max);
             writtenAt = now;
             written.incrementAndGet();
-        } catch (Refusal e) {
+        } catch (CliException e) {
             failed.incrementAndGet();
         }
     }

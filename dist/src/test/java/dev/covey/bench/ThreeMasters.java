@@ -1,9 +1,9 @@
 package dev.covey.bench;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Contexts;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.client.Target;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ApiTarget;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class ThreeMasters implements AutoCloseable {
                         return client(0).get(SELF + "/masters").json().at("/quorum/reached").asInt()
                                         == 3
                                 && transferTo(0);
-                    } catch (Refusal e) {
+                    } catch (CliException e) {
                         return false;
                     }
                 });
@@ -71,17 +71,17 @@ final class ThreeMasters implements AutoCloseable {
     }
 
     /** Returns a client with an HTTPS connection of its own. */
-    Client client(int master) {
-        Target local =
-                Target.find(
-                        new Target.Asked(null, null, homes.get(master).data()),
-                        new Contexts(directory));
-        return new Client(new Target(local.server(), token, local.caFile(), Optional.empty()));
+    ApiClient client(int master) {
+        ApiTarget local =
+                ApiTarget.find(
+                        new ApiTarget.Overrides(null, null, homes.get(master).data()),
+                        new LoginContexts(directory));
+        return new ApiClient(new ApiTarget(local.server(), token, local.caFile(), Optional.empty()));
     }
 
     /** Creates a user, and returns an action that changes that user through a master. */
     Runnable writer(int master, String user) {
-        Client client = client(master);
+        ApiClient client = client(master);
         client.post(SELF + "/users", Json.object().put("name", user));
         AtomicLong count = new AtomicLong();
         return () ->

@@ -37,7 +37,7 @@ final class HttpConnection implements AutoCloseable {
     record Response(int status, Optional<String> staleSeconds, InputStream body) {}
 
     /** Connects; a failure here means that no request was sent. */
-    HttpConnection(Target target) throws IOException {
+    HttpConnection(ApiTarget target) throws IOException {
         this(dial(target));
     }
 
@@ -47,7 +47,7 @@ final class HttpConnection implements AutoCloseable {
         http.bind(socket);
     }
 
-    private static Socket dial(Target target) throws IOException {
+    private static Socket dial(ApiTarget target) throws IOException {
         if (target.socket().isPresent()) {
             try {
                 return UnixSocket.open(target.socket().get(), READ_MILLIS);

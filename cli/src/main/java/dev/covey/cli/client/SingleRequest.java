@@ -12,7 +12,7 @@ public final class SingleRequest {
     private SingleRequest() {}
 
     /** Returns the reply, whatever its status, and closes the socket. The token may be empty. */
-    public static Reply get(Socket socket, String path, String token) throws IOException {
+    public static ApiReply get(Socket socket, String path, String token) throws IOException {
         Map<String, String> headers =
                 token.isEmpty()
                         ? Map.of("Host", "localhost")
@@ -20,7 +20,7 @@ public final class SingleRequest {
         try (HttpConnection connection = new HttpConnection(socket)) {
             var response =
                     connection.send(new HttpConnection.Request("GET", path, headers, new byte[0]));
-            return new Reply(
+            return new ApiReply(
                     response.status(),
                     response.body().readNBytes(LARGEST),
                     response.staleSeconds());

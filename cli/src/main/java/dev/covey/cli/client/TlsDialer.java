@@ -94,7 +94,7 @@ final class TlsDialer {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (IOException | CertificateException e) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.FAILED,
                     "Expected the cluster's certificates in %s, but they cannot be read: %s"
                             .formatted(caFile, e.getMessage()));

@@ -1,8 +1,9 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,22 +23,22 @@ public final class AccountCommands {
         private static final String ALL = "/v1/admins";
 
         @Command(name = "list", description = "Lists administrators.")
-        void list(@Mixin Connection connection) {
-            Table table =
-                    new Table(
-                            Column.at("NAME", "/name"),
-                            Column.at("ROLE", "/role"),
-                            Column.time("SINCE", "/createdAt"));
-            connection
+        void list(@Mixin GlobalOptions options) {
+            TextTable table =
+                    new TextTable(
+                            TableColumn.at("NAME", "/name"),
+                            TableColumn.at("ROLE", "/role"),
+                            TableColumn.time("SINCE", "/createdAt"));
+            options
                     .output()
-                    .list(connection.client().list(ALL), table, "There are no administrators.");
+                    .list(options.client().list(ALL), table, "There are no administrators.");
         }
 
         @Command(
                 name = "create",
                 description = "Creates an administrator and prints an initial password.")
         void create(
-                @Mixin Connection connection,
+                @Mixin GlobalOptions options,
                 @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
                         String name,
                 @Option(
@@ -46,40 +47,40 @@ public final class AccountCommands {
                                 defaultValue = "admin",
                                 description = "Role: admin (default) or viewer.")
                         String role) {
-            var made = connection.client().post(ALL, Api.body("name", name, "role", role)).json();
-            password(connection, made, name);
+            var made = options.client().post(ALL, ApiRequests.body("name", name, "role", role)).json();
+            password(options, made, name);
         }
 
         @Command(name = "reset", description = "Resets an administrator's password.")
         void reset(
-                @Mixin Connection connection,
+                @Mixin GlobalOptions options,
                 @Parameters(paramLabel = "ADMIN", description = "The administrator's name.")
                         String name) {
-            String path = ALL + "/" + dev.covey.cli.client.Client.part(name) + ":reset";
-            password(connection, connection.client().post(path, Api.body()).json(), name);
+            String path = ALL + "/" + ApiClient.encodeSegment(name) + ":reset";
+            password(options, options.client().post(path, ApiRequests.body()).json(), name);
         }
 
         private static void password(
-                Connection connection, tools.jackson.databind.JsonNode made, String name) {
-            if (connection.output().machine()) {
-                connection.output().document(made);
+                GlobalOptions options, tools.jackson.databind.JsonNode made, String name) {
+            if (options.output().isMachineReadable()) {
+                options.output().document(made);
                 return;
             }
-            connection
+            options
                     .output()
                     .note("Password for '" + name + "' (must be changed at first login):");
-            connection.output().value(Cells.text(made.path("password")));
+            options.output().value(CellFormatter.text(made.path("password")));
         }
 
         @Command(name = "delete", description = "Deletes an administrator and ends their sessions.")
         void delete(
-                @Mixin Connection connection,
-                @Mixin Confirm confirm,
+                @Mixin GlobalOptions options,
+                @Mixin ConfirmOption confirm,
                 @Parameters(paramLabel = "ADMIN", description = "The administrator's name.")
                         String name) {
             confirm.ask("Delete administrator '" + name + "'");
-            connection.client().delete(ALL + "/" + dev.covey.cli.client.Client.part(name));
-            connection.output().gone(name, "Administrator '" + name + "' deleted.");
+            options.client().delete(ALL + "/" + ApiClient.encodeSegment(name));
+            options.output().deleted(name, "Administrator '" + name + "' deleted.");
         }
     }
 
@@ -97,19 +98,19 @@ public final class AccountCommands {
         }
 
         @Command(name = "list", description = "Lists tokens.")
-        void list(@Mixin Connection connection) {
-            Table table =
-                    new Table(
-                            Column.at("NAME", "/name"),
-                            Column.at("ROLE", "/role"),
-                            Column.at("BY", "/createdBy"),
-                            Column.time("EXPIRES", "/expiresAt"));
-            connection.output().list(connection.client().list(ALL), table, "There are no tokens.");
+        void list(@Mixin GlobalOptions options) {
+            TextTable table =
+                    new TextTable(
+                            TableColumn.at("NAME", "/name"),
+                            TableColumn.at("ROLE", "/role"),
+                            TableColumn.at("BY", "/createdBy"),
+                            TableColumn.time("EXPIRES", "/expiresAt"));
+            options.output().list(options.client().list(ALL), table, "There are no tokens.");
         }
 
         @Command(name = "create", description = "Creates a token. It is printed only once.")
         void create(
-                @Mixin Connection connection,
+                @Mixin GlobalOptions options,
                 @Parameters(paramLabel = "NAME", description = "Name of the new resource.")
                         String name,
                 @Option(
@@ -125,25 +126,25 @@ public final class AccountCommands {
                                         "Expiry date, or a duration such as 90d. Defaults to"
                                                 + " never.")
                         @Nullable String expires) {
-            String at = expires == null ? null : Api.when(expires, clock).toString();
-            var body = Api.body("name", name, "role", role, "expiresAt", at);
-            var made = connection.client().post(ALL, body).json();
-            if (connection.output().machine()) {
-                connection.output().document(made);
+            String at = expires == null ? null : ApiRequests.parseInstant(expires, clock).toString();
+            var body = ApiRequests.body("name", name, "role", role, "expiresAt", at);
+            var made = options.client().post(ALL, body).json();
+            if (options.output().isMachineReadable()) {
+                options.output().document(made);
             } else {
-                connection.output().note("The token is shown only once:");
-                connection.output().value(Cells.text(made.path("token")));
+                options.output().note("The token is shown only once:");
+                options.output().value(CellFormatter.text(made.path("token")));
             }
         }
 
         @Command(name = "delete", description = "Revokes a token immediately.")
         void delete(
-                @Mixin Connection connection,
-                @Mixin Confirm confirm,
+                @Mixin GlobalOptions options,
+                @Mixin ConfirmOption confirm,
                 @Parameters(paramLabel = "TOKEN", description = "The token's name.") String name) {
             confirm.ask("Delete token '" + name + "'");
-            connection.client().delete(ALL + "/" + dev.covey.cli.client.Client.part(name));
-            connection.output().gone(name, "Token '" + name + "' deleted.");
+            options.client().delete(ALL + "/" + ApiClient.encodeSegment(name));
+            options.output().deleted(name, "Token '" + name + "' deleted.");
         }
     }
 
@@ -151,18 +152,18 @@ public final class AccountCommands {
     @Command(name = "audit", description = "Shows the audit log.")
     public static final class Audit implements Runnable {
 
-        @Mixin Connection connection = new Connection();
-        @Mixin Last last = new Last();
+        @Mixin GlobalOptions connection = new GlobalOptions();
+        @Mixin TailOption last = new TailOption();
 
         @Override
         public void run() {
-            Table table =
-                    new Table(
-                            Column.time("AT", "/createdAt"),
-                            Column.at("WHO", "/actor"),
-                            Column.at("ACTION", "/action"),
-                            Column.at("SUBJECT", "/subject"),
-                            Column.at("DETAIL", "/detail"));
+            TextTable table =
+                    new TextTable(
+                            TableColumn.time("AT", "/createdAt"),
+                            TableColumn.at("WHO", "/actor"),
+                            TableColumn.at("ACTION", "/action"),
+                            TableColumn.at("SUBJECT", "/subject"),
+                            TableColumn.at("DETAIL", "/detail"));
             connection
                     .output()
                     .list(

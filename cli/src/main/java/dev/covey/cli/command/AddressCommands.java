@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,14 +24,14 @@ public final class AddressCommands {
             "Expected --virtual-ip, --dns-name, --dns-zone or --balancer, but none was given.";
 
     @Command(name = "show", description = "Shows the stable addresses and their status.")
-    void show(@Mixin Connection connection) {
-        JsonNode address = connection.client().get(Api.cluster()).json().path("address");
+    void show(@Mixin GlobalOptions options) {
+        JsonNode address = options.client().get(ApiRequests.cluster()).json().path("address");
         if (address.isMissingNode()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.NOT_FOUND,
                     "The cluster has no stable address. See 'covey address set --help'.");
         }
-        connection.output().show(address);
+        options.output().show(address);
     }
 
     @Command(
@@ -39,16 +39,16 @@ public final class AddressCommands {
             description =
                     "Sets a virtual IP, DNS name, DNS zone or load balancer. Omitted settings are"
                             + " unchanged.")
-    void set(@Mixin Connection connection, @Mixin Wish wish) {
-        Map<String, ObjectNode> bodies = wish.bodies();
+    void set(@Mixin GlobalOptions options, @Mixin SetOptions setOptions) {
+        Map<String, ObjectNode> bodies = setOptions.bodies();
         if (bodies.isEmpty()) {
-            throw new Refusal(ExitCode.USAGE, NOTHING);
+            throw new CliException(ExitCode.USAGE, NOTHING);
         }
-        JsonNode answer = Api.body();
+        JsonNode answer = ApiRequests.body();
         for (Map.Entry<String, ObjectNode> each : bodies.entrySet()) {
-            answer = connection.client().put(path(each.getKey()), each.getValue()).json();
+            answer = options.client().put(path(each.getKey()), each.getValue()).json();
         }
-        connection
+        options
                 .output()
                 .done(
                         answer.path("address"),
@@ -56,11 +56,11 @@ public final class AddressCommands {
     }
 
     private static String path(String kind) {
-        return Api.of("address") + "/" + kind;
+        return ApiRequests.of("address") + "/" + kind;
     }
 
     /** The options of {@code covey address set}. */
-    static final class Wish {
+    static final class SetOptions {
 
         @Option(
                 names = "--virtual-ip",
@@ -118,11 +118,11 @@ public final class AddressCommands {
             Map<String, ObjectNode> bodies = new LinkedHashMap<>();
             if (virtualIp != null) {
                 bodies.put(
-                        VIRTUAL_IP, Api.body("address", virtualIp, "interface", networkInterface));
+                        VIRTUAL_IP, ApiRequests.body("address", virtualIp, "interface", networkInterface));
             }
             if (dnsName != null) {
                 if (dnsServer == null || keyFile == null) {
-                    throw new Refusal(
+                    throw new CliException(
                             ExitCode.USAGE,
                             "Expected --dns-server and --tsig-key-file with --dns-name.");
                 }
@@ -130,10 +130,10 @@ public final class AddressCommands {
                 bodies.put(DNS_NAME, body.put("name", dnsName).put("server", dnsServer));
             }
             if (dnsZone != null) {
-                bodies.put(DNS_ZONE, Api.body("name", dnsZone, "port", dnsPort));
+                bodies.put(DNS_ZONE, ApiRequests.body("name", dnsZone, "port", dnsPort));
             }
             if (balancer != null) {
-                bodies.put(BALANCER, Api.body("address", balancer));
+                bodies.put(BALANCER, ApiRequests.body("address", balancer));
             }
             return bodies;
         }
@@ -142,27 +142,27 @@ public final class AddressCommands {
     @Command(
             name = "delete",
             description = "Removes a stable address. Existing DNS records are not deleted.")
-    void delete(@Mixin Connection connection, @Mixin Confirm confirm, @Mixin Unwanted unwanted) {
+    void delete(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm, @Mixin DeleteOptions deleteOptions) {
         Map<String, Boolean> all = new LinkedHashMap<>();
-        all.put(VIRTUAL_IP, unwanted.virtualIp);
-        all.put(DNS_NAME, unwanted.dnsName);
-        all.put(DNS_ZONE, unwanted.dnsZone);
-        all.put(BALANCER, unwanted.balancer);
+        all.put(VIRTUAL_IP, deleteOptions.virtualIp);
+        all.put(DNS_NAME, deleteOptions.dnsName);
+        all.put(DNS_ZONE, deleteOptions.dnsZone);
+        all.put(BALANCER, deleteOptions.balancer);
         if (!all.containsValue(true)) {
-            throw new Refusal(ExitCode.USAGE, NOTHING);
+            throw new CliException(ExitCode.USAGE, NOTHING);
         }
         confirm.ask("Remove this cluster address");
         all.forEach(
                 (kind, chosen) -> {
                     if (chosen) {
-                        connection.client().delete(path(kind));
+                        options.client().delete(path(kind));
                     }
                 });
-        connection.output().gone("address", "Address removed.");
+        options.output().deleted("address", "Address removed.");
     }
 
     /** The options of {@code covey address delete}. */
-    static final class Unwanted {
+    static final class DeleteOptions {
 
         @Option(names = "--virtual-ip", description = "Release the virtual IP.")
         boolean virtualIp;

@@ -1,11 +1,11 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Output;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TextTable;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,8 @@ public final class BackupCommands {
                 "You need the passphrase to restore a backup. Store it outside the cluster."
             })
     void schedule(
-            @Mixin Connection connection,
-            @Mixin Passphrase passphrase,
+            @Mixin GlobalOptions options,
+            @Mixin PassphraseOption passphrase,
             @Mixin BucketOptions bucket,
             @Option(
                             names = "--to",
@@ -60,7 +60,7 @@ public final class BackupCommands {
                             description = "Number of backups to keep. Defaults to 7.")
                     @Nullable Integer keep) {
         ObjectNode body =
-                Api.body(
+                ApiRequests.body(
                         "to",
                         to,
                         "everyHours",
@@ -71,7 +71,7 @@ public final class BackupCommands {
                         passphrase.given().orElse(null));
         if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
             body.setAll(
-                    Api.body(
+                    ApiRequests.body(
                             "endpoint",
                             bucket.endpoint().orElse(null),
                             "region",
@@ -81,16 +81,16 @@ public final class BackupCommands {
                             "secretKey",
                             bucket.secretKey().orElse(null)));
         }
-        JsonNode changed = connection.client().patch(Api.of(ALL), body).json();
-        connection
+        JsonNode changed = options.client().patch(ApiRequests.of(ALL), body).json();
+        options
                 .output()
                 .done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
     }
 
     private static int hours(String every) {
-        Duration period = Api.span(every);
+        Duration period = ApiRequests.parseDuration(every);
         if (period.toMinutesPart() != 0 || period.toSecondsPart() != 0) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE, "Expected whole hours or days such as 6h or 1d for --every.");
         }
         return Math.clamp(period.toHours(), 0, Integer.MAX_VALUE);
@@ -98,34 +98,34 @@ public final class BackupCommands {
 
     @Command(name = "save", description = "Backs up the cluster now.")
     void save(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Option(
                             names = "--to",
                             paramLabel = "PLACE",
                             description = "Destination for this backup only.")
                     @Nullable String to) {
-        JsonNode started = connection.client().post(Api.of(ALL), Api.body("to", to)).json();
-        follow.until(connection, started, clock);
+        JsonNode started = options.client().post(ApiRequests.of(ALL), ApiRequests.body("to", to)).json();
+        follow.await(options, started, clock);
     }
 
     @Command(name = "list", description = "Lists backups, newest first.")
-    void list(@Mixin Connection connection) {
-        JsonNode answer = connection.client().get(Api.of(ALL)).json();
-        Output output = connection.output();
-        Table table =
-                new Table(
-                        Column.time("SAVED", "/savedAt"),
-                        Column.bytes("SIZE", "/bytes"),
-                        Column.at("FILE", "/name"));
+    void list(@Mixin GlobalOptions options) {
+        JsonNode answer = options.client().get(ApiRequests.of(ALL)).json();
+        OutputPrinter output = options.output();
+        TextTable table =
+                new TextTable(
+                        TableColumn.time("SAVED", "/savedAt"),
+                        TableColumn.bytes("SIZE", "/bytes"),
+                        TableColumn.at("FILE", "/name"));
         output.list(answer, table, "There are no backups.");
-        if (output.machine()) {
+        if (output.isMachineReadable()) {
             return;
         }
         output.note(schedule(answer));
-        String trouble = Cells.text(answer.path("trouble"));
+        String trouble = CellFormatter.text(answer.path("trouble"));
         if (!trouble.isEmpty()) {
-            throw new Refusal(ExitCode.FAILED, trouble);
+            throw new CliException(ExitCode.FAILED, trouble);
         }
     }
 
@@ -133,7 +133,7 @@ public final class BackupCommands {
         if (!answer.has("to")) {
             return "No destination is set. Set one with 'covey backup schedule --to ...'.";
         }
-        String next = answer.has("nextAt") ? Cells.time(answer.path("nextAt")) : "on demand";
-        return "Destination: %s. Next backup: %s.".formatted(Cells.text(answer.path("to")), next);
+        String next = answer.has("nextAt") ? CellFormatter.time(answer.path("nextAt")) : "on demand";
+        return "Destination: %s. Next backup: %s.".formatted(CellFormatter.text(answer.path("to")), next);
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,31 +29,31 @@ public final class CertCommands {
     }
 
     @Command(name = "list", description = "Lists certificates and their expiry dates.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("FOR", "/use"),
-                        new Column("NAME", CertCommands::name),
-                        Column.time("ISSUED", "/issuedAt"),
-                        Column.time("EXPIRES", "/expiresAt"),
-                        Column.at("STATE", "/state"),
-                        new Column("KEY", CertCommands::key));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("FOR", "/use"),
+                        new TableColumn("NAME", CertCommands::name),
+                        TableColumn.time("ISSUED", "/issuedAt"),
+                        TableColumn.time("EXPIRES", "/expiresAt"),
+                        TableColumn.at("STATE", "/state"),
+                        new TableColumn("KEY", CertCommands::key));
+        options
                 .output()
                 .list(
-                        connection.client().get(Api.of(ALL)).json(),
+                        options.client().get(ApiRequests.of(ALL)).json(),
                         table,
                         "No node has reported a certificate yet.");
     }
 
     /** Returns the certificate's name, or a short fingerprint for a CA, which has none. */
     private static String name(JsonNode item) {
-        String name = Cells.text(item.path("name"));
-        return name.isEmpty() ? Cells.text(item.path("fingerprint")).substring(0, BRIEF) : name;
+        String name = CellFormatter.text(item.path("name"));
+        return name.isEmpty() ? CellFormatter.text(item.path("fingerprint")).substring(0, BRIEF) : name;
     }
 
     private static String key(JsonNode item) {
-        String pin = Cells.text(item.path("keyPin"));
+        String pin = CellFormatter.text(item.path("keyPin"));
         return pin.substring(0, Math.min(BRIEF, pin.length()));
     }
 
@@ -63,21 +63,21 @@ public final class CertCommands {
                 "Orders and renews a publicly trusted certificate.",
                 "The ACME server validates the masters' names on port 80."
             })
-    void acme(@Mixin Connection connection, @Mixin Acme acme) {
+    void acme(@Mixin GlobalOptions options, @Mixin Acme acme) {
         if (acme.off) {
-            connection.client().delete(Api.of(ALL) + "/acme");
-            connection.output().gone("acme", "Masters now use the cluster's own certificate.");
+            options.client().delete(ApiRequests.of(ALL) + "/acme");
+            options.output().deleted("acme", "Masters now use the cluster's own certificate.");
             return;
         }
         if (!acme.agree) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected --agree: the ACME server requires you to accept its terms.");
         }
-        ObjectNode body = Api.body("directory", acme.directory, "email", acme.email);
+        ObjectNode body = ApiRequests.body("directory", acme.directory, "email", acme.email);
         JsonNode cluster =
-                connection.client().put(Api.of(ALL) + "/acme", body.put("agree", true)).json();
-        connection
+                options.client().put(ApiRequests.of(ALL) + "/acme", body.put("agree", true)).json();
+        options
                 .output()
                 .done(
                         cluster.path("acme"),
@@ -110,8 +110,8 @@ public final class CertCommands {
             name = "rotate",
             description = {"Rotates node keys or the cluster CA without downtime."})
     void rotate(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node's name or id.")
                     @Nullable String node,
             @Option(names = "--all", description = "Rotate the certificates of all nodes.")
@@ -124,13 +124,13 @@ public final class CertCommands {
                     boolean authority) {
         int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0);
         if (chosen != 1) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected one of NODE, --all and --ca, but found %d of them."
                             .formatted(chosen));
         }
-        ObjectNode body = Api.body("what", authority ? "authority" : "nodes", "node", node);
-        JsonNode started = connection.client().post(Api.of(ALL) + ":rotate", body).json();
-        follow.until(connection, started, clock);
+        ObjectNode body = ApiRequests.body("what", authority ? "authority" : "nodes", "node", node);
+        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":rotate", body).json();
+        follow.await(options, started, clock);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,17 +18,17 @@ public final class CloudCommands {
     private static final String ALL = "clouds";
 
     @Command(name = "list", description = "Lists clouds.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("AT", "/authUrl"),
-                        Column.at("REGION", "/region"),
-                        Column.at("PROJECT", "/project"),
-                        Column.at("NETWORK", "/network"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("AT", "/authUrl"),
+                        TableColumn.at("REGION", "/region"),
+                        TableColumn.at("PROJECT", "/project"),
+                        TableColumn.at("NETWORK", "/network"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no clouds.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no clouds.");
     }
 
     @Command(
@@ -37,8 +37,8 @@ public final class CloudCommands {
                     "Verifies credentials and adds a cloud. Omitted options default to the OS_*"
                             + " variables of an openrc file.")
     void add(
-            @Mixin Connection connection,
-            @Mixin CloudLogin login,
+            @Mixin GlobalOptions options,
+            @Mixin CloudLoginOptions login,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--network",
@@ -67,37 +67,37 @@ public final class CloudCommands {
                         publicNetwork,
                         "dnsZone",
                         dnsZone);
-        connection
+        options
                 .output()
                 .done(
-                        connection.client().post(Api.of(ALL), body).json(),
+                        options.client().post(ApiRequests.of(ALL), body).json(),
                         "Cloud '%s' added. List its resources with: covey cloud show %s"
                                 .formatted(name, name));
     }
 
     @Command(name = "show", description = "Shows a cloud and its available resources.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
                     String name) {
-        ObjectNode cloud = (ObjectNode) connection.client().get(Api.of(ALL, name)).json();
-        JsonNode offer = connection.client().get(Api.of(ALL, name) + "/offer").json();
+        ObjectNode cloud = (ObjectNode) options.client().get(ApiRequests.of(ALL, name)).json();
+        JsonNode offer = options.client().get(ApiRequests.of(ALL, name) + "/offer").json();
         offer.forEachEntry(
                 (kind, items) -> {
                     ArrayNode names = cloud.putArray(kind);
                     items.forEach(item -> names.add(item.path("name")));
                 });
-        connection.output().show(cloud);
+        options.output().show(cloud);
     }
 
     @Command(name = "delete", description = "Removes an unused cloud.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.")
                     String name) {
         confirm.ask("Remove cloud '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Cloud '" + name + "' is removed.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Cloud '" + name + "' is removed.");
     }
 }

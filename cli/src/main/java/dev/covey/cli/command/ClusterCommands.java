@@ -1,11 +1,11 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Client;
+import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,41 +30,41 @@ public final class ClusterCommands {
     }
 
     @Command(name = "list", description = "Lists clusters, starting with this one.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("STATE", "/status/state"),
-                        Column.at("MASTERS", "/counts/masters"),
-                        Column.at("WORKERS", "/counts/workers"),
-                        Column.at("USERS", "/counts/users"),
-                        Column.at("ONLINE", "/counts/online"),
-                        new Column("SEEN", ClusterCommands::seen),
-                        Column.at("ID", "/id"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("STATE", "/status/state"),
+                        TableColumn.at("MASTERS", "/counts/masters"),
+                        TableColumn.at("WORKERS", "/counts/workers"),
+                        TableColumn.at("USERS", "/counts/users"),
+                        TableColumn.at("ONLINE", "/counts/online"),
+                        new TableColumn("SEEN", ClusterCommands::seen),
+                        TableColumn.at("ID", "/id"));
+        options
                 .output()
-                .list(connection.client().list(Client.CLUSTERS), table, "There are no clusters.");
+                .list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
     }
 
     private static String seen(JsonNode cluster) {
         if (cluster.path("self").asBoolean(false) || cluster.has("elastic")) {
             return "now";
         }
-        String at = Cells.time(cluster.at("/link/seenAt"));
+        String at = CellFormatter.time(cluster.at("/link/seenAt"));
         return at.isEmpty() ? "never" : at;
     }
 
     @Command(name = "show", description = "Shows one cluster.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
                             description = "The cluster's name or id. Defaults to this cluster.")
                     @Nullable String cluster) {
-        Client client = connection.client();
-        String path = cluster == null ? Api.cluster() : client.cluster(cluster);
-        connection.output().show(client.get(path).json());
+        ApiClient client = options.client();
+        String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
+        options.output().show(client.get(path).json());
     }
 
     @Command(
@@ -73,8 +73,8 @@ public final class ClusterCommands {
                     "Creates an elastic cluster. Its instances run behind a load balancer, on your"
                             + " workers or in a cloud, and scale with load.")
     void create(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
@@ -99,7 +99,7 @@ public final class ClusterCommands {
         ObjectNode body =
                 elastic.body("name", name, "image", image, "cloud", cloud, "command", command);
         body.set("rollout", elastic.rollout(null, null));
-        follow.until(connection, connection.client().post(Client.CLUSTERS, body).json(), clock);
+        follow.await(options, options.client().post(ApiClient.CLUSTERS, body).json(), clock);
     }
 
     @Command(
@@ -108,8 +108,8 @@ public final class ClusterCommands {
                     "Starts a rolling update of an elastic cluster. If the new instances do not"
                             + " become healthy, the update is rolled back.")
     void rollout(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Mixin ElasticOptions elastic,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
                     String cluster,
@@ -134,18 +134,18 @@ public final class ClusterCommands {
                     @Nullable Integer canary) {
         ObjectNode body = elastic.body("image", image);
         body.set("rollout", elastic.rollout(lazy ? "lazy" : "rolling", canary));
-        Client client = connection.client();
+        ApiClient client = options.client();
         JsonNode answer = client.patch(client.cluster(cluster), body).json();
         if (answer.has("attempt")) {
-            follow.until(connection, answer, clock);
+            follow.await(options, answer, clock);
         } else {
-            connection.output().done(answer, "There is nothing to replace.");
+            options.output().done(answer, "There is nothing to replace.");
         }
     }
 
     @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
     void scale(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(
                             index = "0",
                             paramLabel = "CLUSTER",
@@ -157,16 +157,16 @@ public final class ClusterCommands {
                             description = "Number of instances, or 'auto'.")
                     String size) {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
-                    "Expected a number or auto, but found '%s'.".formatted(Cells.quoted(size)));
+                    "Expected a number or auto, but found '%s'.".formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
-        Client client = connection.client();
-        connection
+        ApiClient client = options.client();
+        options
                 .output()
                 .done(
-                        client.patch(client.cluster(cluster), Api.body("fixedSize", fixed)).json(),
+                        client.patch(client.cluster(cluster), ApiRequests.body("fixedSize", fixed)).json(),
                         fixed == 0
                                 ? "Cluster '%s' scales automatically.".formatted(cluster)
                                 : "Cluster '%s' is scaling to %d instances."
@@ -179,7 +179,7 @@ public final class ClusterCommands {
                     "Simulates autoscaling under a given load. You can try other settings too;"
                             + " nothing is changed.")
     void simulate(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
                     String cluster,
@@ -200,14 +200,14 @@ public final class ClusterCommands {
         ObjectNode body = elastic.body("minutes", minutes);
         ArrayNode list = body.putArray("load");
         load.forEach(each -> list.add(demand(each)));
-        Client client = connection.client();
+        ApiClient client = options.client();
         JsonNode played = client.post(client.cluster(cluster) + ":simulate", body).json();
-        Table table =
-                new Table(
-                        new Column("AT", change -> minute(change.path("seconds").asLong(0))),
-                        Column.at("INSTANCES", "/size"),
-                        Column.at("WHY", "/why"));
-        connection
+        TextTable table =
+                new TextTable(
+                        new TableColumn("AT", change -> minute(change.path("seconds").asLong(0))),
+                        TableColumn.at("INSTANCES", "/size"),
+                        TableColumn.at("WHY", "/why"));
+        options
                 .output()
                 .list(
                         Json.object().set("items", played.path("changes")),
@@ -217,10 +217,10 @@ public final class ClusterCommands {
 
     private static ObjectNode demand(String text) {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,9}(\\.[0-9]{1,6})?")) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected --load to be like 10:2.5, but found '%s'."
-                            .formatted(Cells.quoted(text)));
+                            .formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()
@@ -235,9 +235,9 @@ public final class ClusterCommands {
     @Command(
             name = "link",
             description = "Links an existing cluster to this one. It keeps running independently.")
-    void link(@Mixin Connection connection, @Mixin Follow follow, @Mixin ClusterContact link) {
-        follow.until(
-                connection, connection.client().post(Client.CLUSTERS, link.body()).json(), clock);
+    void link(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin ClusterLinkOptions link) {
+        follow.await(
+                options, options.client().post(ApiClient.CLUSTERS, link.body()).json(), clock);
     }
 
     @Command(
@@ -246,9 +246,9 @@ public final class ClusterCommands {
                     "Creates a cluster on a server over SSH and links it. It runs independently of"
                             + " this one.")
     void connect(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
-            @Mixin SshTarget target,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin SshTargetOptions target,
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
@@ -256,8 +256,8 @@ public final class ClusterCommands {
                             description = "The new cluster's name.")
                     String name) {
         JsonNode started =
-                target.send(connection.client(), Client.CLUSTERS, Api.body("name", name));
-        follow.until(connection, started, clock);
+                target.send(options.client(), ApiClient.CLUSTERS, ApiRequests.body("name", name));
+        follow.await(options, started, clock);
     }
 
     @Command(
@@ -267,8 +267,8 @@ public final class ClusterCommands {
                     "Deletes an elastic cluster or unlinks a linked one. An unlinked cluster keeps"
                             + " running and stays listed as archived.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
                     String cluster,
             @Option(
@@ -277,23 +277,23 @@ public final class ClusterCommands {
                     boolean plan,
             @Option(names = "--forget", description = "Also remove the archived entry.")
                     boolean forget) {
-        String of = connection.client().cluster(cluster);
+        String of = options.client().cluster(cluster);
         String path = of + "?forget=" + forget;
         if (plan) {
-            connection.output().show(connection.client().delete(path + "&plan=true").json());
+            options.output().show(options.client().delete(path + "&plan=true").json());
             return;
         }
-        if (connection.client().get(of).json().has("elastic")) {
+        if (options.client().get(of).json().has("elastic")) {
             confirm.ask("Delete cluster '" + cluster + "' with its instances and their disks");
-            connection.client().delete(path);
-            connection.output().gone(cluster, "Cluster '%s' deleted.".formatted(cluster));
+            options.client().delete(path);
+            options.output().deleted(cluster, "Cluster '%s' deleted.".formatted(cluster));
             return;
         }
         confirm.ask("Unlink cluster '" + cluster + "', which keeps running");
-        connection.client().delete(path);
-        connection
+        options.client().delete(path);
+        options
                 .output()
-                .gone(
+                .deleted(
                         cluster,
                         "Cluster '%s' keeps running and is %s here."
                                 .formatted(cluster, forget ? "forgotten" : "archived"));
@@ -301,7 +301,7 @@ public final class ClusterCommands {
 
     @Command(name = "update", description = "Updates this cluster or an elastic cluster.")
     void update(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
             @Parameters(
                             paramLabel = "CLUSTER",
@@ -330,14 +330,14 @@ public final class ClusterCommands {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
         if (electionTimeout != null) {
-            body.put("electionTimeoutMillis", Api.span(electionTimeout).toMillis());
+            body.put("electionTimeoutMillis", ApiRequests.parseDuration(electionTimeout).toMillis());
         }
         ObjectNode rollout = elastic.rollout(null, null);
         if (!rollout.isEmpty()) {
             body.set("rollout", rollout);
         }
-        Client client = connection.client();
-        String path = cluster == null ? Api.cluster() : client.cluster(cluster);
-        connection.output().done(client.patch(path, body).json(), "The cluster is updated.");
+        ApiClient client = options.client();
+        String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
+        options.output().done(client.patch(path, body).json(), "The cluster is updated.");
     }
 }

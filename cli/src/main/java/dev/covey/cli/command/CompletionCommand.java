@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -31,7 +31,7 @@ public final class CompletionCommand implements Runnable {
     @Override
     public void run() {
         if (!SHELLS.contains(shell)) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE, "Expected bash, zsh or fish, but found '" + shell + "'.");
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
@@ -57,7 +57,7 @@ public final class CompletionCommand implements Runnable {
                     @Nullable List<String> words) {
         CommandSpec own = Objects.requireNonNull(spec);
         PrintWriter out = own.commandLine().getOut();
-        Words so = new Words(own.root(), words == null ? List.of("") : words);
+        CompletionParser so = new CompletionParser(own.root(), words == null ? List.of("") : words);
         so.candidates().stream().filter(c -> c.startsWith(so.last())).forEach(out::println);
         out.flush();
     }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,25 +18,25 @@ public final class DomainCommands {
 
     @Command(name = "list", description = "Lists the domains of a cluster.")
     void list(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
                     String cluster) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("SERVES", "/serves"),
-                        Column.time("EXPIRES", "/expiresAt"),
-                        Column.at("WHY", "/why"));
-        connection
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("SERVES", "/serves"),
+                        TableColumn.time("EXPIRES", "/expiresAt"),
+                        TableColumn.at("WHY", "/why"));
+        options
                 .output()
                 .list(
-                        connection.client().get(all(connection, cluster)).json(),
+                        options.client().get(all(options, cluster)).json(),
                         table,
                         "There are no domains.");
     }
 
-    private static String all(Connection connection, String cluster) {
-        return connection.client().cluster(cluster) + "/domains";
+    private static String all(GlobalOptions options, String cluster) {
+        return options.client().cluster(cluster) + "/domains";
     }
 
     @Command(
@@ -45,7 +45,7 @@ public final class DomainCommands {
                     "Adds a domain to a cluster. Provide a certificate, or let Covey order and"
                             + " renew one through ACME.")
     void add(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(
                             index = "0",
                             paramLabel = "CLUSTER",
@@ -79,7 +79,7 @@ public final class DomainCommands {
                             description = "ACME directory URL. Defaults to Let's Encrypt.")
                     @Nullable String directory) {
         ObjectNode body =
-                Api.body(
+                ApiRequests.body(
                         "name",
                         domain,
                         "certificate",
@@ -92,8 +92,8 @@ public final class DomainCommands {
                         email,
                         "directory",
                         directory);
-        JsonNode made = connection.client().post(all(connection, cluster), body).json();
-        connection
+        JsonNode made = options.client().post(all(options, cluster), body).json();
+        options
                 .output()
                 .done(
                         made,
@@ -106,8 +106,8 @@ public final class DomainCommands {
 
     @Command(name = "remove", description = "Removes a domain from a cluster.")
     void remove(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(
                             index = "0",
                             paramLabel = "CLUSTER",
@@ -116,7 +116,7 @@ public final class DomainCommands {
             @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name to remove.")
                     String domain) {
         confirm.ask("Remove domain '" + domain + "' and its certificate");
-        connection.client().delete(all(connection, cluster) + "/" + Client.part(domain));
-        connection.output().gone(domain, "Domain '" + domain + "' removed.");
+        options.client().delete(all(options, cluster) + "/" + ApiClient.encodeSegment(domain));
+        options.output().deleted(domain, "Domain '" + domain + "' removed.");
     }
 }

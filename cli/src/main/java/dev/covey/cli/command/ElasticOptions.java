@@ -160,7 +160,7 @@ final class ElasticOptions {
             description = "Run only on workers in this zone.")
     @Nullable String zone;
 
-    @Mixin GivenOptions given = new GivenOptions();
+    @Mixin LaunchOptions given = new LaunchOptions();
 
     @Option(
             names = "--env",
@@ -198,9 +198,9 @@ final class ElasticOptions {
     ObjectNode body(@Nullable Object... more) {
         List<String> periods = withoutBlanks(schedules);
         List<String> proxies = withoutBlanks(trustedProxies);
-        ObjectNode body = Api.body(more);
+        ObjectNode body = ApiRequests.body(more);
         body.setAll(
-                Api.body(
+                ApiRequests.body(
                         "flavor", flavor,
                         "minSize", least,
                         "maxSize", most,
@@ -237,7 +237,7 @@ final class ElasticOptions {
 
     /** Returns the rollout settings; empty if none was given. */
     ObjectNode rollout(@Nullable String mode, @Nullable Integer canary) {
-        return Api.body(
+        return ApiRequests.body(
                 "mode", mode,
                 "maxSurge", surge,
                 "maxUnavailable", maxUnavailable,

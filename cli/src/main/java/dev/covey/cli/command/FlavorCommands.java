@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,16 +17,16 @@ public final class FlavorCommands {
     private static final String ALL = "flavors";
 
     @Command(name = "list", description = "Lists flavors.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        new Column("CPUS", f -> cpus(f.path("cpuMillis").asLong(0))),
-                        Column.bytes("MEMORY", "/memoryBytes"),
-                        Column.bytes("DISK", "/diskBytes"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        new TableColumn("CPUS", f -> cpus(f.path("cpuMillis").asLong(0))),
+                        TableColumn.bytes("MEMORY", "/memoryBytes"),
+                        TableColumn.bytes("DISK", "/diskBytes"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no flavors.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no flavors.");
     }
 
     private static String cpus(long millis) {
@@ -35,7 +35,7 @@ public final class FlavorCommands {
 
     @Command(name = "create", description = "Creates a flavor.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--cpu",
@@ -55,29 +55,29 @@ public final class FlavorCommands {
                             description = "Disk space to reserve, such as 10GB.")
                     @Nullable String disk) {
         var body =
-                Api.body(
+                ApiRequests.body(
                         "name",
                         name,
                         "cpuMillis",
-                        Api.milli("--cpu", cpu),
+                        ApiRequests.milli("--cpu", cpu),
                         "memoryBytes",
-                        Api.size(memory),
+                        ApiRequests.size(memory),
                         "diskBytes",
-                        disk == null ? null : Api.size(disk));
-        connection
+                        disk == null ? null : ApiRequests.size(disk));
+        options
                 .output()
                 .done(
-                        connection.client().post(Api.of(ALL), body).json(),
+                        options.client().post(ApiRequests.of(ALL), body).json(),
                         "Flavor '" + name + "' created.");
     }
 
     @Command(name = "room", description = "Shows how many more instances of a flavor would fit.")
     void room(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "FLAVOR", description = "The flavor's name or id.")
                     String name) {
-        JsonNode room = connection.client().get(Api.of(ALL, name) + "/room").json();
-        connection
+        JsonNode room = options.client().get(ApiRequests.of(ALL, name) + "/room").json();
+        options
                 .output()
                 .done(
                         room,
@@ -90,12 +90,12 @@ public final class FlavorCommands {
 
     @Command(name = "delete", description = "Deletes an unused flavor.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "FLAVOR", description = "The flavor's name or id.")
                     String name) {
         confirm.ask("Delete flavor '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Flavor '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Flavor '" + name + "' deleted.");
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -28,18 +28,18 @@ public final class ImageCommands {
     }
 
     @Command(name = "list", description = "Lists images.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.bytes("SIZE", "/bytes"),
-                        new Column(
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.bytes("SIZE", "/bytes"),
+                        new TableColumn(
                                 "STATE",
                                 i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
-                        new Column("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
-        connection
+                        new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no images.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
     }
 
     @Command(
@@ -50,7 +50,7 @@ public final class ImageCommands {
                 "Repeat the command to resume an interrupted upload."
             })
     void load(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Parameters(index = "1", paramLabel = "FILE", description = "Tar file to import.")
@@ -59,30 +59,30 @@ public final class ImageCommands {
         String layout = file.layout();
         String digest = file.digest();
         JsonNode image =
-                begun(connection, name, digest)
+                begun(options, name, digest)
                         .orElseGet(
                                 () ->
-                                        connection
+                                        options
                                                 .client()
                                                 .post(
-                                                        Api.of(ALL),
-                                                        Api.body(
+                                                        ApiRequests.of(ALL),
+                                                        ApiRequests.body(
                                                                 "name", name,
                                                                 "digest", digest,
                                                                 "bytes", file.bytes(),
                                                                 "layout", layout))
                                                 .json());
-        String place = Api.of(ALL, Cells.text(image.path("id")));
-        file.send(connection.client(), place + "/content");
-        connection
+        String place = ApiRequests.of(ALL, CellFormatter.text(image.path("id")));
+        file.send(options.client(), place + "/content");
+        options
                 .output()
-                .done(connection.client().get(place).json(), "Image '" + name + "' is ready.");
+                .done(options.client().get(place).json(), "Image '" + name + "' is ready.");
     }
 
     @Command(name = "pull", description = "Pulls an image from a registry for the whole cluster.")
     void pull(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Parameters(
@@ -104,18 +104,18 @@ public final class ImageCommands {
                             description = "Read the password from standard input.")
                     boolean passwordFromInput) {
         ObjectNode body =
-                Api.body("name", name, "reference", reference, "node", node, "user", user);
+                ApiRequests.body("name", name, "reference", reference, "node", node, "user", user);
         if (passwordFromInput) {
-            body.put("password", Secrets.fromInput());
+            body.put("password", SecretReader.fromInput());
         }
-        JsonNode started = connection.client().post(Api.of(ALL) + ":pull", body).json();
-        follow.until(connection, started, clock);
+        JsonNode started = options.client().post(ApiRequests.of(ALL) + ":pull", body).json();
+        follow.await(options, started, clock);
     }
 
-    private static Optional<JsonNode> begun(Connection connection, String name, String digest) {
-        return connection
+    private static Optional<JsonNode> begun(GlobalOptions options, String name, String digest) {
+        return options
                 .client()
-                .list(Api.of(ALL))
+                .list(ApiRequests.of(ALL))
                 .path("items")
                 .valueStream()
                 .filter(i -> i.path("name").asString("").equals(name))
@@ -125,12 +125,12 @@ public final class ImageCommands {
 
     @Command(name = "delete", description = "Deletes an unused image.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "IMAGE", description = "The image's name or id.")
                     String name) {
         confirm.ask("Delete image '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Image '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Image '" + name + "' deleted.");
     }
 }

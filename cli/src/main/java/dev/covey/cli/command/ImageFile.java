@@ -1,9 +1,9 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Client;
+import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -94,7 +94,7 @@ record ImageFile(Path path) {
     }
 
     /** Uploads the file, resuming after the bytes that the cluster already has. */
-    void send(Client client, String to) {
+    void send(ApiClient client, String to) {
         long all = bytes();
         long arrived = client.upload(to, new byte[0]).json().path("arrived").asLong(0);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
@@ -114,10 +114,10 @@ record ImageFile(Path path) {
         }
     }
 
-    private Refusal unread(@org.jspecify.annotations.Nullable String why) {
-        return new Refusal(
+    private CliException unread(@org.jspecify.annotations.Nullable String why) {
+        return new CliException(
                 ExitCode.USAGE,
                 "Expected '%s' to be a tar file with an image, but: %s."
-                        .formatted(Cells.quoted(path.toString()), why));
+                        .formatted(CellFormatter.quoted(path.toString()), why));
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,33 +40,33 @@ public final class InboundCommands {
     }
 
     @Command(name = "list", description = "Lists inbounds.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("NODE", "/nodeName"),
-                        Column.at("PORT", "/port"),
-                        Column.at("ROUTE", "/routeName"),
-                        Column.at("MASQUERADE", "/masquerade"),
-                        Column.at("STATE", "/status/state"),
-                        Column.at("ONLINE", "/online"),
-                        Column.at("WHY", "/status/why"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("NODE", "/nodeName"),
+                        TableColumn.at("PORT", "/port"),
+                        TableColumn.at("ROUTE", "/routeName"),
+                        TableColumn.at("MASQUERADE", "/masquerade"),
+                        TableColumn.at("STATE", "/status/state"),
+                        TableColumn.at("ONLINE", "/online"),
+                        TableColumn.at("WHY", "/status/why"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no inbounds.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no inbounds.");
     }
 
     @Command(name = "show", description = "Shows one inbound.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
                     String name) {
-        connection.output().show(connection.client().get(Api.of(ALL, name)).json());
+        options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     @Command(name = "create", description = "Creates an inbound on a worker.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--node",
@@ -98,7 +98,7 @@ public final class InboundCommands {
             @Option(names = "--force", description = "Skip the check of the masquerade site.")
                     boolean force) {
         var body =
-                Api.body(
+                ApiRequests.body(
                         "name",
                         name,
                         "node",
@@ -113,22 +113,22 @@ public final class InboundCommands {
                         blockTorrents,
                         "allowedNetworks",
                         allowList.given());
-        var made = connection.client().post(Api.of(ALL) + forced(force), body).json();
-        explain(connection, body, false);
-        connection
+        var made = options.client().post(ApiRequests.of(ALL) + forced(force), body).json();
+        explain(options, body, false);
+        options
                 .output()
                 .done(
                         made,
                         "Inbound '%s' is on node '%s', port %s."
                                 .formatted(
                                         name,
-                                        Cells.text(made.path("nodeName")),
-                                        Cells.text(made.path("port"))));
+                                        CellFormatter.text(made.path("nodeName")),
+                                        CellFormatter.text(made.path("port"))));
     }
 
     @Command(name = "update", description = "Updates an inbound. This never restarts the VPN core.")
     void update(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
                     String name,
             @Option(names = "--name", paramLabel = "NEW", description = "New name.")
@@ -161,7 +161,7 @@ public final class InboundCommands {
             @Option(names = "--force", description = "Skip the check of the masquerade site.")
                     boolean force) {
         var body =
-                Api.body(
+                ApiRequests.body(
                         "name",
                         other,
                         "masquerade",
@@ -178,15 +178,15 @@ public final class InboundCommands {
         if (probes != null) {
             body.putObject("labels").put("probes", probes ? null : "off");
         }
-        var changed = connection.client().patch(Api.of(ALL, name) + forced(force), body).json();
-        explain(connection, body, port != null || masquerade != null);
-        connection.output().done(changed, "Inbound '" + name + "' is updated.");
+        var changed = options.client().patch(ApiRequests.of(ALL, name) + forced(force), body).json();
+        explain(options, body, port != null || masquerade != null);
+        options.output().done(changed, "Inbound '" + name + "' is updated.");
     }
 
     @Command(name = "delete", description = "Deletes an inbound.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "INBOUND", description = "The inbound's name or id.")
                     String name,
             @Option(
@@ -194,14 +194,14 @@ public final class InboundCommands {
                             description = "Show what would be removed without changing anything.")
                     boolean plan) {
         if (plan) {
-            connection
+            options
                     .output()
-                    .show(connection.client().delete(Api.of(ALL, name) + "?plan=true").json());
+                    .show(options.client().delete(ApiRequests.of(ALL, name) + "?plan=true").json());
             return;
         }
         confirm.ask("Delete inbound '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Inbound '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Inbound '" + name + "' deleted.");
     }
 
     private static String forced(boolean force) {
@@ -209,16 +209,16 @@ public final class InboundCommands {
     }
 
     /** Tells the operator what an accepted request means for users. */
-    private static void explain(Connection connection, JsonNode request, boolean linkChanged) {
+    private static void explain(GlobalOptions options, JsonNode request, boolean linkChanged) {
         if (!request.path("allowedNetworks").isEmpty()) {
-            connection
+            options
                     .output()
                     .note(
                             "Warning: every user of this inbound can now reach %s on all ports, from behind your firewall."
-                                    .formatted(Cells.text(request.path("allowedNetworks"))));
+                                    .formatted(CellFormatter.text(request.path("allowedNetworks"))));
         }
         if (linkChanged) {
-            connection.output().note(REFRESH_NOTE);
+            options.output().note(REFRESH_NOTE);
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
@@ -34,19 +34,19 @@ public final class InstanceCommands {
     }
 
     @Command(name = "list", description = "Lists instances.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("STATE", STATE),
-                        Column.at("WORKER", "/status/nodeName"),
-                        Column.at("IMAGE", "/imageName"),
-                        Column.at("FLAVOR", "/flavorName"),
-                        new Column("PORTS", InstanceCommands::ports),
-                        Column.at("WHY", "/status/why"));
-        connection
+    void list(@Mixin GlobalOptions globalOptions) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("STATE", STATE),
+                        TableColumn.at("WORKER", "/status/nodeName"),
+                        TableColumn.at("IMAGE", "/imageName"),
+                        TableColumn.at("FLAVOR", "/flavorName"),
+                        new TableColumn("PORTS", InstanceCommands::ports),
+                        TableColumn.at("WHY", "/status/why"));
+        globalOptions
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no instances.");
+                .list(globalOptions.client().list(ApiRequests.of(ALL)), table, "There are no instances.");
     }
 
     private static String ports(JsonNode instance) {
@@ -60,14 +60,14 @@ public final class InstanceCommands {
 
     @Command(name = "show", description = "Shows one instance.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        connection.output().show(connection.client().get(Api.of(ALL, name)).json());
+        globalOptions.output().show(globalOptions.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     /** The options that control an instance's placement and failover. */
-    static final class Wishes {
+    static final class PlacementOptions {
         @Option(names = "--node", paramLabel = "NODE", description = "Run only on this worker.")
         @Nullable String node;
 
@@ -103,7 +103,7 @@ public final class InstanceCommands {
         @Nullable InstanceClass instanceClass;
 
         ObjectNode body() {
-            return Api.body(
+            return ApiRequests.body(
                     "prefer", prefer,
                     "node", node,
                     "zone", zone,
@@ -115,10 +115,10 @@ public final class InstanceCommands {
 
     @Command(name = "create", description = "Creates an instance and schedules it on a worker.")
     void create(
-            @Mixin Connection connection,
-            @Mixin Patience patience,
-            @Mixin Wishes wishes,
-            @Mixin GivenOptions given,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin WaitOptions waitOptions,
+            @Mixin PlacementOptions placementOptions,
+            @Mixin LaunchOptions given,
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.")
                     String name,
             @Option(
@@ -150,26 +150,26 @@ public final class InstanceCommands {
                             description = "Command to run. Defaults to the image's command.")
                     @Nullable List<String> command) {
         ObjectNode body =
-                Api.body(
+                ApiRequests.body(
                         "name", name,
                         "image", image,
                         "flavor", flavor,
                         "command", command,
                         "environment", environment);
-        body.setAll(wishes.body());
+        body.setAll(placementOptions.body());
         body.setAll(given.body());
         ArrayNode list = body.putArray("ports");
         (ports == null ? List.<String>of() : ports).forEach(port -> list.add(port(port)));
-        JsonNode made = connection.client().post(Api.of(ALL), body).json();
-        end(connection, patience, made, "Running");
+        JsonNode made = globalOptions.client().post(ApiRequests.of(ALL), body).json();
+        end(globalOptions, waitOptions, made, "Running");
     }
 
     private static ObjectNode port(String text) {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected --port to be like 8080:80, but found '%s'."
-                            .formatted(Cells.quoted(text)));
+                            .formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()
@@ -179,25 +179,25 @@ public final class InstanceCommands {
 
     @Command(name = "start", description = "Starts a stopped instance.")
     void start(
-            @Mixin Connection connection,
-            @Mixin Patience patience,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        run(connection, patience, name, true);
+        run(globalOptions, waitOptions, name, true);
     }
 
     @Command(name = "stop", description = "Stops an instance and keeps its disk.")
     void stop(
-            @Mixin Connection connection,
-            @Mixin Patience patience,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        run(connection, patience, name, false);
+        run(globalOptions, waitOptions, name, false);
     }
 
     @Command(name = "protect", description = "Protects an instance from scale-in.")
     void protect(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name,
             @Option(names = "--off", description = "Remove the protection.") boolean off) {
@@ -208,8 +208,8 @@ public final class InstanceCommands {
             labels.put("protected", "true");
         }
         JsonNode changed =
-                connection.client().patch(Api.of(ALL, name), Api.body("labels", labels)).json();
-        connection
+                globalOptions.client().patch(ApiRequests.of(ALL, name), ApiRequests.body("labels", labels)).json();
+        globalOptions
                 .output()
                 .done(
                         changed,
@@ -219,17 +219,17 @@ public final class InstanceCommands {
 
     @Command(name = "restart", description = "Restarts an instance.")
     void restart(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        var _ = connection.client().post(Api.of(ALL, name) + ":restart", Json.object());
-        connection.output().done(Api.body("name", name), "Instance '" + name + "' is restarted.");
+        var _ = globalOptions.client().post(ApiRequests.of(ALL, name) + ":restart", Json.object());
+        globalOptions.output().done(ApiRequests.body("name", name), "Instance '" + name + "' is restarted.");
     }
 
     @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
     void snapshot(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin OperationFollower follow,
             @Parameters(
                             index = "0",
                             paramLabel = "INSTANCE",
@@ -237,37 +237,37 @@ public final class InstanceCommands {
                     String name,
             @Parameters(index = "1", paramLabel = "IMAGE", description = "Name of the new image.")
                     String image) {
-        var body = Api.body("name", image);
-        JsonNode started = connection.client().post(Api.of(ALL, name) + "/snapshots", body).json();
-        follow.until(connection, started, clock);
+        var body = ApiRequests.body("name", image);
+        JsonNode started = globalOptions.client().post(ApiRequests.of(ALL, name) + "/snapshots", body).json();
+        follow.await(globalOptions, started, clock);
     }
 
     @Command(name = "failures", description = "Lists instances that failed within a day.")
-    void failures(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("FAILED", "/at"),
-                        Column.at("WORKER", "/nodeName"),
-                        Column.at("IMAGE", "/imageName"),
-                        Column.at("REASON", "/reason"));
-        JsonNode failures = connection.client().get(Api.of("instance-failures")).json();
-        connection.output().list(failures, table, "No instance failed within a day.");
+    void failures(@Mixin GlobalOptions globalOptions) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("FAILED", "/at"),
+                        TableColumn.at("WORKER", "/nodeName"),
+                        TableColumn.at("IMAGE", "/imageName"),
+                        TableColumn.at("REASON", "/reason"));
+        JsonNode failures = globalOptions.client().get(ApiRequests.of("instance-failures")).json();
+        globalOptions.output().list(failures, table, "No instance failed within a day.");
     }
 
     @Command(name = "logs", description = "Prints an instance's logs.")
     int logs(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name,
             @Mixin LogOptions options) {
-        String path = Api.of(ALL, name) + "/log" + options.query();
-        return new Speech(System.out, System.err).pass(connection.client().events(path), id -> {});
+        String path = ApiRequests.of(ALL, name) + "/log" + options.query();
+        return new InstanceOutputPrinter(System.out, System.err).copy(globalOptions.client().events(path), id -> {});
     }
 
     @Command(name = "exec", description = "Runs a command in an instance.")
     int exec(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(
                             index = "0",
                             paramLabel = "INSTANCE",
@@ -279,24 +279,24 @@ public final class InstanceCommands {
                             description = "Command to run. Defaults to /bin/sh.")
                     @Nullable List<String> command) {
         List<String> run = command == null ? List.of("/bin/sh") : command;
-        return new Attached(connection.client(), Api.of(ALL, name) + "/commands").run(run);
+        return new ExecSession(globalOptions.client(), ApiRequests.of(ALL, name) + "/commands").run(run);
     }
 
-    private void run(Connection connection, Patience patience, String name, boolean running) {
-        var body = Api.body("running", running);
-        JsonNode changed = connection.client().patch(Api.of(ALL, name), body).json();
-        end(connection, patience, changed, running ? "Running" : "Stopped");
+    private void run(GlobalOptions globalOptions, WaitOptions waitOptions, String name, boolean running) {
+        var body = ApiRequests.body("running", running);
+        JsonNode changed = globalOptions.client().patch(ApiRequests.of(ALL, name), body).json();
+        end(globalOptions, waitOptions, changed, running ? "Running" : "Stopped");
     }
 
     /** Waits until the instance reaches the desired state or fails, then prints the result. */
-    private void end(Connection connection, Patience patience, JsonNode instance, String wanted) {
-        String id = Cells.text(instance.path("id"));
-        String name = Cells.text(instance.path("name"));
+    private void end(GlobalOptions globalOptions, WaitOptions waitOptions, JsonNode instance, String wanted) {
+        String id = CellFormatter.text(instance.path("id"));
+        String name = CellFormatter.text(instance.path("name"));
         JsonNode now = instance;
-        if (patience.wait) {
+        if (waitOptions.wait) {
             now =
-                    patience.first(
-                            connection,
+                    waitOptions.awaitFirst(
+                            globalOptions,
                             clock,
                             ALL,
                             item -> item.path("id").asString("").equals(id) && isOver(item, wanted),
@@ -304,21 +304,21 @@ public final class InstanceCommands {
                                     .formatted(name, wanted.toLowerCase(java.util.Locale.ROOT)));
         }
         String state = now.at(STATE).asString("");
-        if (patience.wait && !state.equals(wanted)) {
-            throw new Refusal(
+        if (waitOptions.wait && !state.equals(wanted)) {
+            throw new CliException(
                     ExitCode.FAILED,
                     "Instance '%s' is %s. %s"
                             .formatted(
                                     name,
                                     state.toLowerCase(java.util.Locale.ROOT),
-                                    Cells.text(now.at("/status/why"))));
+                                    CellFormatter.text(now.at("/status/why"))));
         }
-        String where = Cells.text(now.at("/status/nodeName"));
-        connection
+        String where = CellFormatter.text(now.at("/status/nodeName"));
+        globalOptions
                 .output()
                 .done(
                         now,
-                        patience.wait
+                        waitOptions.wait
                                 ? "Instance '%s' is %s on '%s'."
                                         .formatted(
                                                 name,
@@ -341,23 +341,23 @@ public final class InstanceCommands {
 
     @Command(name = "explain", description = "Explains the scheduler's decision for an instance.")
     void explain(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
-        JsonNode instance = connection.client().get(Api.of(ALL, name)).json();
-        String worker = Cells.text(instance.at("/status/nodeName"));
-        String why = Cells.text(instance.at("/status/why"));
+        JsonNode instance = globalOptions.client().get(ApiRequests.of(ALL, name)).json();
+        String worker = CellFormatter.text(instance.at("/status/nodeName"));
+        String why = CellFormatter.text(instance.at("/status/why"));
         String text =
                 worker.isEmpty()
                         ? why
                         : "The instance is on '%s', which had the most free capacity when it was scheduled%s %s"
                                 .formatted(worker, stays(instance), why)
                                 .strip();
-        connection.output().done(instance, text);
+        globalOptions.output().done(instance, text);
     }
 
     private static String stays(JsonNode instance) {
-        String before = Cells.text(instance.at("/status/beforeName"));
+        String before = CellFormatter.text(instance.at("/status/beforeName"));
         if (instance.path("class").asString("").equals("keep")) {
             return ", and stays where its disk is.";
         }
@@ -368,12 +368,12 @@ public final class InstanceCommands {
 
     @Command(name = "delete", description = "Deletes an instance and its disk.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
         confirm.ask("Delete instance '" + name + "' and its disk");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Instance '" + name + "' deleted.");
+        globalOptions.client().delete(ApiRequests.of(ALL, name));
+        globalOptions.output().deleted(name, "Instance '" + name + "' deleted.");
     }
 }

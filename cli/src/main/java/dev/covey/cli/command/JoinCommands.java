@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -15,7 +15,7 @@ final class JoinCommands {
     private JoinCommands() {}
 
     /** The options of {@code covey join-info}. */
-    static final class Wish {
+    static final class JoinInfoOptions {
         @Option(
                 names = "--role",
                 paramLabel = "ROLE",
@@ -60,57 +60,57 @@ final class JoinCommands {
         @Nullable String revoke;
     }
 
-    static void joinInfo(Connection connection, Wish wish) {
-        if (wish.list) {
-            print(connection);
+    static void joinInfo(GlobalOptions options, JoinInfoOptions infoOptions) {
+        if (infoOptions.list) {
+            print(options);
             return;
         }
-        if (wish.pending) {
-            Waiting.print(connection);
+        if (infoOptions.pending) {
+            PendingJoins.print(options);
             return;
         }
-        if (wish.revoke != null) {
-            connection.client().delete(Api.of(ALL, wish.revoke));
-            connection.output().gone(wish.revoke, "Join string " + wish.revoke + " revoked.");
+        if (infoOptions.revoke != null) {
+            options.client().delete(ApiRequests.of(ALL, infoOptions.revoke));
+            options.output().deleted(infoOptions.revoke, "Join string " + infoOptions.revoke + " revoked.");
             return;
         }
         var body =
-                Api.body(
-                        "role", wish.role,
-                        "ttlSeconds", Api.span(wish.ttl).toSeconds(),
-                        "uses", wish.uses,
-                        "cidr", wish.cidr,
-                        "approval", wish.approval ? true : null);
-        var made = connection.client().post(Api.of(ALL), body).json();
-        if (connection.output().machine()) {
-            connection.output().document(made);
+                ApiRequests.body(
+                        "role", infoOptions.role,
+                        "ttlSeconds", ApiRequests.parseDuration(infoOptions.ttl).toSeconds(),
+                        "uses", infoOptions.uses,
+                        "cidr", infoOptions.cidr,
+                        "approval", infoOptions.approval ? true : null);
+        var made = options.client().post(ApiRequests.of(ALL), body).json();
+        if (options.output().isMachineReadable()) {
+            options.output().document(made);
             return;
         }
-        connection.output().note("On the new server, as root:\n");
-        connection.output().note("  " + Cells.text(made.path("command")) + "\n");
-        connection
+        options.output().note("On the new server, as root:\n");
+        options.output().note("  " + CellFormatter.text(made.path("command")) + "\n");
+        options
                 .output()
                 .note("If Covey is already installed, run 'covey join' with this join string:");
-        connection.output().value(Cells.text(made.path("joinString")));
+        options.output().value(CellFormatter.text(made.path("joinString")));
     }
 
     private static String approval(JsonNode string) {
-        int waiting = Waiting.of(string).size();
+        int waiting = PendingJoins.of(string).size();
         String needed = string.path("approval").asBoolean(false) ? "needed" : "";
         return waiting == 0 ? needed : needed + ", " + waiting + " waiting";
     }
 
-    private static void print(Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("ID", "/id"),
-                        Column.at("ROLES", "/roles"),
-                        Column.time("EXPIRES", "/expiresAt"),
-                        Column.at("USES", "/uses"),
-                        Column.at("USED BY", "/status/usedBy"),
-                        new Column("APPROVAL", JoinCommands::approval));
-        connection
+    private static void print(GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("ID", "/id"),
+                        TableColumn.at("ROLES", "/roles"),
+                        TableColumn.time("EXPIRES", "/expiresAt"),
+                        TableColumn.at("USES", "/uses"),
+                        TableColumn.at("USED BY", "/status/usedBy"),
+                        new TableColumn("APPROVAL", JoinCommands::approval));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no join strings.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no join strings.");
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,16 +15,16 @@ public final class KeypairCommands {
     private static final String ALL = "keypairs";
 
     @Command(name = "list", description = "Lists keypairs.")
-    void list(@Mixin Connection connection) {
-        Table table = new Table(Column.at("NAME", "/name"), Column.at("PUBLIC KEY", "/publicKey"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table = new TextTable(TableColumn.at("NAME", "/name"), TableColumn.at("PUBLIC KEY", "/publicKey"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no keypairs.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no keypairs.");
     }
 
     @Command(name = "create", description = "Uploads an SSH public key.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--public-key",
@@ -32,22 +32,22 @@ public final class KeypairCommands {
                             defaultValue = "${sys:user.home}/.ssh/id_ed25519.pub",
                             description = "Public key file (default: ${DEFAULT-VALUE}).")
                     Path file) {
-        var body = Api.body("name", name, "publicKey", TextFile.read(file).strip());
-        connection
+        var body = ApiRequests.body("name", name, "publicKey", TextFile.read(file).strip());
+        options
                 .output()
                 .done(
-                        connection.client().post(Api.of(ALL), body).json(),
+                        options.client().post(ApiRequests.of(ALL), body).json(),
                         "Added keypair '" + name + "'.");
     }
 
     @Command(name = "delete", description = "Deletes an unused keypair.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "KEYPAIR", description = "The keypair's name or id.")
                     String name) {
         confirm.ask("Delete keypair '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Keypair '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Keypair '" + name + "' deleted.");
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,28 +17,28 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints the nodes' links and their health for {@code covey links}. */
 final class LinkCommands {
 
-    private static final Table TABLE =
-            new Table(
-                    Column.at("NODE", "/node"),
-                    Column.at("LINK", "/number"),
-                    Column.at("ADDRESS", "/address"),
-                    Column.at("PRIORITY", "/priority"),
-                    Column.at("NODE STATE", "/state"),
-                    new Column("ANSWERS", link -> of(link, "answers")),
-                    new Column("USED BY", link -> of(link, "carries")),
-                    new Column("ROUND TRIP", LinkCommands::roundTrip),
-                    new Column("LATE", LinkCommands::late));
+    private static final TextTable TABLE =
+            new TextTable(
+                    TableColumn.at("NODE", "/node"),
+                    TableColumn.at("LINK", "/number"),
+                    TableColumn.at("ADDRESS", "/address"),
+                    TableColumn.at("PRIORITY", "/priority"),
+                    TableColumn.at("NODE STATE", "/state"),
+                    new TableColumn("ANSWERS", link -> of(link, "answers")),
+                    new TableColumn("USED BY", link -> of(link, "carries")),
+                    new TableColumn("ROUND TRIP", LinkCommands::roundTrip),
+                    new TableColumn("LATE", LinkCommands::late));
 
     private LinkCommands() {}
 
-    static void print(Connection connection) {
-        JsonNode nodes = connection.client().list(Api.of("nodes"));
-        JsonNode figures = connection.client().list(Api.of("metrics"));
+    static void print(GlobalOptions options) {
+        JsonNode nodes = options.client().list(ApiRequests.of("nodes"));
+        JsonNode figures = options.client().list(ApiRequests.of("metrics"));
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         for (JsonNode node : nodes.path("items")) {
             for (JsonNode link : node.path("links")) {
-                ObjectNode item = items.addObject().put("node", Cells.text(node.path("name")));
+                ObjectNode item = items.addObject().put("node", CellFormatter.text(node.path("name")));
                 item.set("number", link.path("number"));
                 item.set("address", link.path("address"));
                 item.set("priority", link.path("priority"));
@@ -46,7 +46,7 @@ final class LinkCommands {
                 item.set("seenBy", seen(node, link, figures, names(nodes)));
             }
         }
-        connection.output().list(answer, TABLE, "There are no nodes.");
+        options.output().list(answer, TABLE, "There are no nodes.");
     }
 
     private static Map<String, String> names(JsonNode nodes) {
@@ -56,7 +56,7 @@ final class LinkCommands {
                         node ->
                                 names.put(
                                         node.path("id").asString(""),
-                                        Cells.text(node.path("name"))));
+                                        CellFormatter.text(node.path("name"))));
         return names;
     }
 

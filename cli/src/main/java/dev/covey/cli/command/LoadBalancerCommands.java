@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -15,19 +15,19 @@ public final class LoadBalancerCommands {
     private static final String ALL = "loadbalancers";
 
     @Command(name = "list", description = "Lists load balancers.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("CLUSTER", "/name"),
-                        Column.at("WORKER", "/nodeName"),
-                        Column.at("PORT", "/port"),
-                        Column.at("SERVES", "/serves"),
-                        new Column("INSTANCES", LoadBalancerCommands::members),
-                        Column.at("WHY", "/why"),
-                        Column.at("ID", "/id"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("CLUSTER", "/name"),
+                        TableColumn.at("WORKER", "/nodeName"),
+                        TableColumn.at("PORT", "/port"),
+                        TableColumn.at("SERVES", "/serves"),
+                        new TableColumn("INSTANCES", LoadBalancerCommands::members),
+                        TableColumn.at("WHY", "/why"),
+                        TableColumn.at("ID", "/id"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no load balancers.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no load balancers.");
     }
 
     private static String members(JsonNode balancer) {
@@ -37,16 +37,16 @@ public final class LoadBalancerCommands {
                         .valueStream()
                         .map(
                                 m ->
-                                        Cells.text(m.path("instanceName"))
+                                        CellFormatter.text(m.path("instanceName"))
                                                 + " "
-                                                + Cells.text(m.path("health")))
+                                                + CellFormatter.text(m.path("health")))
                         .toList());
     }
 
     @Command(name = "show", description = "Shows one load balancer.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = "The load balancer's id.") String id) {
-        connection.output().show(connection.client().get(Api.of(ALL, id)).json());
+        options.output().show(options.client().get(ApiRequests.of(ALL, id)).json());
     }
 }

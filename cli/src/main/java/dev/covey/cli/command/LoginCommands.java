@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Contexts;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.client.Target;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ApiTarget;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,32 +17,32 @@ final class LoginCommands {
 
     private LoginCommands() {}
 
-    static void login(Connection connection, @Nullable Path authorities) {
-        if (connection.server == null || connection.token == null) {
-            throw new Refusal(
+    static void login(GlobalOptions options, @Nullable Path authorities) {
+        if (options.server == null || options.token == null) {
+            throw new CliException(
                     ExitCode.USAGE, "Expected --server URL and --token T (or COVEY_TOKEN).");
         }
         try {
-            String server = Target.base(connection.server);
-            Target target = new Target(server, connection.token, Optional.ofNullable(authorities));
-            new Client(target).get("/v1/session");
+            String server = ApiTarget.base(options.server);
+            ApiTarget target = new ApiTarget(server, options.token, Optional.ofNullable(authorities));
+            new ApiClient(target).get("/v1/session");
             String ca = authorities == null ? "" : Files.readString(authorities);
-            Contexts.ofUser().save(server, connection.token, ca);
-            connection
+            LoginContexts.ofUser().save(server, options.token, ca);
+            options
                     .output()
                     .done(Json.object().put("server", server), "Logged in to " + server + ".");
         } catch (IOException e) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.FAILED, "Expected to save the login, but: " + e.getMessage());
         }
     }
 
-    static void logout(Connection connection) {
+    static void logout(GlobalOptions options) {
         try {
-            Contexts.ofUser().clear();
-            connection.output().gone("context", "Forgotten.");
+            LoginContexts.ofUser().clear();
+            options.output().deleted("context", "Forgotten.");
         } catch (IOException e) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.FAILED, "Expected to delete the saved login, but: " + e.getMessage());
         }
     }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,16 +16,16 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "mail", description = "Configures email for alarms and confirmation codes.")
 public final class MailCommands {
 
-    private static final String MAIL = Api.of("mail");
+    private static final String MAIL = ApiRequests.of("mail");
 
     @Command(name = "show", description = "Shows the email settings.")
-    void show(@Mixin Connection connection) {
-        JsonNode mail = connection.client().get(Api.cluster()).json().path("mail");
+    void show(@Mixin GlobalOptions options) {
+        JsonNode mail = options.client().get(ApiRequests.cluster()).json().path("mail");
         if (mail.isMissingNode()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.NOT_FOUND, "Mail is not set up. Set it up with 'covey mail set'.");
         }
-        connection.output().show(mail);
+        options.output().show(mail);
     }
 
     @Command(
@@ -34,8 +34,8 @@ public final class MailCommands {
                     "Sets the mail server and recipients. A saved password is kept if the server"
                             + " and user are unchanged.")
     void set(
-            @Mixin Connection connection,
-            @Mixin Way way,
+            @Mixin GlobalOptions options,
+            @Mixin SmtpOptions smtpOptions,
             @Option(
                             names = "--from",
                             paramLabel = "ADDRESS",
@@ -49,18 +49,18 @@ public final class MailCommands {
                             split = ",",
                             description = "Recipient of codes and alarms; repeatable.")
                     List<String> to) {
-        ObjectNode body = way.body();
+        ObjectNode body = smtpOptions.body();
         body.put("from", from);
         to.forEach(body.withArray("to")::add);
-        connection
+        options
                 .output()
                 .done(
-                        connection.client().put(MAIL, body).json(),
+                        options.client().put(MAIL, body).json(),
                         "Mail is set up. Try it with 'covey mail test'.");
     }
 
     /** The options for the SMTP connection. */
-    static final class Way {
+    static final class SmtpOptions {
 
         @Parameters(paramLabel = "SERVER", description = "The mail server's name or address.")
         String server = "";
@@ -88,26 +88,26 @@ public final class MailCommands {
 
         ObjectNode body() {
             ObjectNode body =
-                    Api.body("server", server, "port", port, "security", security, "user", user);
+                    ApiRequests.body("server", server, "port", port, "security", security, "user", user);
             if (passwordFromInput) {
-                body.put("password", Secrets.fromInput());
+                body.put("password", SecretReader.fromInput());
             }
             return body;
         }
     }
 
     @Command(name = "test", description = "Sends a test email and prints the server's reply.")
-    void test(@Mixin Connection connection) {
-        JsonNode answer = connection.client().post(MAIL + ":test", Api.body()).json();
-        connection
+    void test(@Mixin GlobalOptions options) {
+        JsonNode answer = options.client().post(MAIL + ":test", ApiRequests.body()).json();
+        options
                 .output()
-                .done(answer, "The mail server replied: " + Cells.text(answer.path("answer")));
+                .done(answer, "The mail server replied: " + CellFormatter.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Turns email off.")
-    void delete(@Mixin Connection connection, @Mixin Confirm confirm) {
+    void delete(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm) {
         confirm.ask("Stop sending codes and alarms by email");
-        connection.client().delete(MAIL);
-        connection.output().gone("mail", "Email is turned off.");
+        options.client().delete(MAIL);
+        options.output().deleted("mail", "Email is turned off.");
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.output.OutputPrinter;
 import java.time.InstantSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,25 +25,25 @@ public final class MasterCommands {
 
     @Command(name = "add", description = "Promotes a node to master. Its workloads keep running.")
     void add(
-            @Mixin Connection connection,
-            @Mixin Patience patience,
+            @Mixin GlobalOptions options,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        Client client = connection.client();
-        JsonNode changed = client.post(Api.of(ALL), Api.body("node", node)).json();
+        ApiClient client = options.client();
+        JsonNode changed = client.post(ApiRequests.of(ALL), ApiRequests.body("node", node)).json();
         String id = changed.path("id").asString();
-        String seat = seat(client, id);
-        if (patience.wait && seat.isEmpty()) {
-            patience.first(
-                    connection,
+        String seat = votingRole(client, id);
+        if (waitOptions.wait && seat.isEmpty()) {
+            waitOptions.awaitFirst(
+                    options,
                     clock,
                     EVENTS,
-                    event -> regroups(event) && !seat(client, id).isEmpty(),
+                    event -> isQuorumChange(event) && !votingRole(client, id).isEmpty(),
                     ("Node '%s' is being promoted, but the other masters did not admit it within"
                                     + " %s. See 'covey events' and 'covey node show'.")
-                            .formatted(node, patience.timeout));
-            seat = seat(client, id);
+                            .formatted(node, waitOptions.timeout));
+            seat = votingRole(client, id);
         }
-        connection.output().done(changed, said(node, seat));
+        options.output().done(changed, said(node, seat));
     }
 
     private static String said(String node, String seat) {
@@ -59,45 +59,45 @@ public final class MasterCommands {
 
     @Command(name = "remove", description = "Demotes a master to a worker.")
     void remove(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
-            @Mixin Patience patience,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Option(names = "--plan", description = "Show the effect without changing anything.")
                     boolean plan,
             @Option(names = "--force", description = "Proceed even if this lowers fault tolerance.")
                     boolean force) {
-        Client client = connection.client();
-        Output output = connection.output();
-        String path = Api.of(ALL, node);
+        ApiClient client = options.client();
+        OutputPrinter output = options.output();
+        String path = ApiRequests.of(ALL, node);
         if (plan) {
             output.show(client.delete(path + "?plan=true").json());
             return;
         }
         confirm.ask("Demote master '" + node + "'");
-        String id = client.get(Api.of(NodeCommands.ALL, node)).json().path("id").asString();
+        String id = client.get(ApiRequests.of(NodeCommands.ALL, node)).json().path("id").asString();
         client.delete(path + (force ? "?force=true" : ""));
-        boolean there = !seat(client, id).isEmpty();
-        if (patience.wait && there) {
-            patience.first(
-                    connection,
+        boolean there = !votingRole(client, id).isEmpty();
+        if (waitOptions.wait && there) {
+            waitOptions.awaitFirst(
+                    options,
                     clock,
                     EVENTS,
-                    event -> regroups(event) && seat(client, id).isEmpty(),
+                    event -> isQuorumChange(event) && votingRole(client, id).isEmpty(),
                     "Node '%s' is being demoted, but is still a master after %s. See 'covey events'."
-                            .formatted(node, patience.timeout));
+                            .formatted(node, waitOptions.timeout));
             there = false;
         }
-        output.gone(node, "Node '%s' %s a worker.".formatted(node, there ? "becomes" : "is"));
+        output.deleted(node, "Node '%s' %s a worker.".formatted(node, there ? "becomes" : "is"));
     }
 
-    private static boolean regroups(JsonNode event) {
+    private static boolean isQuorumChange(JsonNode event) {
         return event.path("reason").asString("").equals("quorum_changed");
     }
 
     /** Returns "voter" or "learner"; empty if the node is not a master. */
-    private static String seat(Client client, String id) {
-        for (JsonNode master : client.get(Api.of(ALL)).json().path("items")) {
+    private static String votingRole(ApiClient client, String id) {
+        for (JsonNode master : client.get(ApiRequests.of(ALL)).json().path("items")) {
             if (master.path("node").asString("").equals(id)) {
                 return master.path("voter").asBoolean(false) ? "voter" : "learner";
             }
@@ -111,12 +111,12 @@ public final class MasterCommands {
                     "Swaps the active master with a worker. The swap starts once you confirm it"
                             + " with a code.")
     void swap(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NODE", description = "Worker that becomes the active master.")
                     String node) {
-        String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
-        JsonNode answer = connection.client().post(path, Api.body()).json();
-        Output output = connection.output();
+        String path = ApiRequests.of(NodeCommands.ALL, node) + ":makeMaster";
+        JsonNode answer = options.client().post(path, ApiRequests.body()).json();
+        OutputPrinter output = options.output();
         if (!answer.has("confirmation")) {
             output.done(answer, "Node '" + node + "' is the active master.");
             return;
@@ -132,11 +132,11 @@ public final class MasterCommands {
 
     @Command(name = "transfer", description = "Makes a standby the active master.")
     void transfer(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NODE", description = "Standby master to make active.")
                     String node) {
-        String path = Api.of(NodeCommands.ALL, node) + ":makeMaster";
-        var changed = connection.client().post(path, Api.body());
-        connection.output().done(changed.json(), "Node '" + node + "' is the active master.");
+        String path = ApiRequests.of(NodeCommands.ALL, node) + ":makeMaster";
+        var changed = options.client().post(path, ApiRequests.body());
+        options.output().done(changed.json(), "Node '" + node + "' is the active master.");
     }
 }

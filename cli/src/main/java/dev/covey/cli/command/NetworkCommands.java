@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,15 +17,15 @@ public final class NetworkCommands {
     private static final String ALL = "networks";
 
     @Command(name = "list", description = "Lists networks.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("RANGE", "/range"),
-                        new Column("INSTANCES", NetworkCommands::members));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("RANGE", "/range"),
+                        new TableColumn("INSTANCES", NetworkCommands::members));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no networks.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no networks.");
     }
 
     private static String members(JsonNode network) {
@@ -33,13 +33,13 @@ public final class NetworkCommands {
                 ", ",
                 network.path("instances")
                         .valueStream()
-                        .map(i -> Cells.text(i.path("name")) + " " + Cells.text(i.path("address")))
+                        .map(i -> CellFormatter.text(i.path("name")) + " " + CellFormatter.text(i.path("address")))
                         .toList());
     }
 
     @Command(name = "create", description = "Creates a network.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--range",
@@ -49,26 +49,26 @@ public final class NetworkCommands {
                                             + " range.")
                     @Nullable String range) {
         JsonNode made =
-                connection
+                options
                         .client()
-                        .post(Api.of(ALL), Api.body("name", name, "range", range))
+                        .post(ApiRequests.of(ALL), ApiRequests.body("name", name, "range", range))
                         .json();
-        connection
+        options
                 .output()
                 .done(
                         made,
                         "Network '%s' created with range %s."
-                                .formatted(name, Cells.text(made.path("range"))));
+                                .formatted(name, CellFormatter.text(made.path("range"))));
     }
 
     @Command(name = "delete", description = "Deletes an unused network.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "NETWORK", description = "The network's name or id.")
                     String name) {
         confirm.ask("Delete network '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Network '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Network '" + name + "' deleted.");
     }
 }

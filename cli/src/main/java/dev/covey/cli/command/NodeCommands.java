@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.time.InstantSource;
@@ -31,37 +31,37 @@ public final class NodeCommands {
     }
 
     @Command(name = "list", description = "Lists nodes.")
-    void list(@Mixin Connection connection, @Mixin StatusOptions options) {
-        print(connection, options);
+    void list(@Mixin GlobalOptions globalOptions, @Mixin StatusOptions options) {
+        print(globalOptions, options);
     }
 
-    static void print(Connection connection, StatusOptions options) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("ROLES", "/roles"),
-                        new Column("STATE", NodeCommands::state),
-                        Column.at("ZONE", "/zone"),
-                        Column.at("ADDRESS", "/publicAddress"),
-                        new Column("CPU", n -> Cells.percent(n.at("/live/cpu"))),
-                        Column.bytes("MEMORY", "/live/memoryUsedBytes"),
-                        Column.at("ONLINE", "/live/online"),
-                        Column.bytes("TRAFFIC", "/trafficBytes"),
-                        Column.at("WARNINGS", "/status/warnings"));
-        Optional<StatusReport> report = options.examine(connection);
+    static void print(GlobalOptions globalOptions, StatusOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("ROLES", "/roles"),
+                        new TableColumn("STATE", NodeCommands::state),
+                        TableColumn.at("ZONE", "/zone"),
+                        TableColumn.at("ADDRESS", "/publicAddress"),
+                        new TableColumn("CPU", n -> CellFormatter.percent(n.at("/live/cpu"))),
+                        TableColumn.bytes("MEMORY", "/live/memoryUsedBytes"),
+                        TableColumn.at("ONLINE", "/live/online"),
+                        TableColumn.bytes("TRAFFIC", "/trafficBytes"),
+                        TableColumn.at("WARNINGS", "/status/warnings"));
+        Optional<StatusReport> report = options.examine(globalOptions);
         JsonNode nodes =
                 report.map(found -> found.withProblems(found.nodes()))
-                        .orElseGet(() -> connection.client().list(Api.of(ALL)));
-        connection.output().list(nodes, table, "There are no nodes.");
-        report.ifPresent(found -> found.finish(connection.output()));
+                        .orElseGet(() -> globalOptions.client().list(ApiRequests.of(ALL)));
+        globalOptions.output().list(nodes, table, "There are no nodes.");
+        report.ifPresent(found -> found.finish(globalOptions.output()));
     }
 
     private static String state(JsonNode node) {
-        String state = Cells.text(node.at("/status/state"));
+        String state = CellFormatter.text(node.at("/status/state"));
         if (node.at("/status/lastKnown").isString()) {
-            state += " (was " + Cells.text(node.at("/status/lastKnown")) + ")";
+            state += " (was " + CellFormatter.text(node.at("/status/lastKnown")) + ")";
         }
-        String availability = Cells.text(node.path("availability"));
+        String availability = CellFormatter.text(node.path("availability"));
         String active = node.path("active").asBoolean(false) ? ", active master" : "";
         return (availability.isEmpty() || availability.equals("active")
                         ? state
@@ -71,16 +71,16 @@ public final class NodeCommands {
 
     @Command(name = "show", description = "Shows one node.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        connection.output().show(connection.client().get(Api.of(ALL, node)).json());
+        globalOptions.output().show(globalOptions.client().get(ApiRequests.of(ALL, node)).json());
     }
 
     @Command(name = "connect", description = "Adds a server to the cluster over SSH.")
     void connect(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
-            @Mixin SshTarget target,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin OperationFollower follow,
+            @Mixin SshTargetOptions target,
             @Option(
                             names = "--name",
                             paramLabel = "NAME",
@@ -95,33 +95,33 @@ public final class NodeCommands {
                                     "Role of the new node: worker (default), master, master,worker,"
                                             + " witness or observer.")
                     String role) {
-        ObjectNode wish = Api.body("name", name, "role", role);
-        follow.until(connection, target.send(connection.client(), Api.of(ALL), wish), clock);
+        ObjectNode wish = ApiRequests.body("name", name, "role", role);
+        follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), wish), clock);
     }
 
     @Command(name = "approve", description = "Approves a pending join request.")
     void approve(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(
                             paramLabel = "NAME",
                             description = "The requested node name, or the request's id.")
                     String machine) {
-        Waiting.decide(connection, machine, "approve", "'%s' with the key %s is approved.");
+        PendingJoins.decide(globalOptions, machine, "approve", "'%s' with the key %s is approved.");
     }
 
     @Command(name = "reject", description = "Rejects a pending join request.")
     void reject(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(
                             paramLabel = "NAME",
                             description = "The requested node name, or the request's id.")
                     String machine) {
-        Waiting.decide(connection, machine, "reject", "Rejected '%s' with key %s.");
+        PendingJoins.decide(globalOptions, machine, "reject", "Rejected '%s' with key %s.");
     }
 
     @Command(name = "update", description = "Updates a node.")
     void update(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Option(
                             names = "--zone",
@@ -159,35 +159,35 @@ public final class NodeCommands {
                             paramLabel = "K=V",
                             description = "Label to set; repeatable. K= removes it.")
                     @Nullable Map<String, String> labels) {
-        Integer milli = coefficient == null ? null : Api.milli("--coefficient", coefficient);
+        Integer milli = coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
         var body =
-                Api.body(
+                ApiRequests.body(
                         "zone", zone,
                         "role", role,
                         "publicAddress", publicAddress,
                         "coefficientMilli", milli,
-                        "standInSeconds", standIn == null ? null : Api.span(standIn).toSeconds());
+                        "standInSeconds", standIn == null ? null : ApiRequests.parseDuration(standIn).toSeconds());
         if (labels != null) {
             ObjectNode changes = body.putObject("labels");
             labels.forEach((k, v) -> changes.put(k, v.isEmpty() ? null : v));
         }
-        connection
+        globalOptions
                 .output()
                 .done(
-                        connection.client().patch(Api.of(ALL, node), body).json(),
+                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
                         "Node '" + node + "' is updated.");
     }
 
     @Command(name = "rename", description = "Renames a node.")
     void rename(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Parameters(paramLabel = "NEW", description = "New name.") String name) {
-        var body = Api.body("name", name);
-        connection
+        var body = ApiRequests.body("name", name);
+        globalOptions
                 .output()
                 .done(
-                        connection.client().patch(Api.of(ALL, node), body).json(),
+                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
                         "Node '%s' is now '%s'.".formatted(node, name));
     }
 
@@ -195,16 +195,16 @@ public final class NodeCommands {
             name = "readdress",
             description = "Changes the addresses that other nodes use for a node.")
     void readdress(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Mixin LinkOptions links) {
-        ObjectNode body = Api.body();
+        ObjectNode body = ApiRequests.body();
         ArrayNode all = body.putArray("links");
         links.links().forEach(link -> all.add(Json.tree(link)));
-        connection
+        globalOptions
                 .output()
                 .done(
-                        connection.client().patch(Api.of(ALL, node), body).json(),
+                        globalOptions.client().patch(ApiRequests.of(ALL, node), body).json(),
                         "Node '" + node + "' has its new addresses.");
     }
 
@@ -214,34 +214,34 @@ public final class NodeCommands {
                     "Moves work off a node. It gets no new users or instances, and movable"
                             + " instances start elsewhere.")
     void drain(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = connection.client().post(Api.of(ALL, node) + ":drain", Api.body());
-        connection.output().done(changed.json(), "Node '" + node + "' is drained.");
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
+        globalOptions.output().done(changed.json(), "Node '" + node + "' is drained.");
     }
 
     @Command(name = "maintenance", description = "Puts a node into maintenance mode.")
     void maintenance(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = connection.client().post(Api.of(ALL, node) + ":maintenance", Api.body());
-        connection.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
+        globalOptions.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
     }
 
     @Command(
             name = "resume",
             description = "Returns a node to service after a drain or maintenance.")
     void resume(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = connection.client().post(Api.of(ALL, node) + ":resume", Api.body());
-        connection.output().done(changed.json(), "Node '" + node + "' is back in service.");
+        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
+        globalOptions.output().done(changed.json(), "Node '" + node + "' is back in service.");
     }
 
     @Command(name = "remove", description = "Removes a node permanently and revokes its keys.")
     void remove(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions globalOptions,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Option(
                             names = "--plan",
@@ -252,13 +252,13 @@ public final class NodeCommands {
                             description = "Remove a master even if this lowers fault tolerance.")
                     boolean force) {
         if (plan) {
-            connection
+            globalOptions
                     .output()
-                    .show(connection.client().delete(Api.of(ALL, node) + "?plan=true").json());
+                    .show(globalOptions.client().delete(ApiRequests.of(ALL, node) + "?plan=true").json());
             return;
         }
         confirm.ask("Remove node '" + node + "' permanently");
-        connection.client().delete(Api.of(ALL, node) + (force ? "?force=true" : ""));
-        connection.output().gone(node, "Node '" + node + "' removed.");
+        globalOptions.client().delete(ApiRequests.of(ALL, node) + (force ? "?force=true" : ""));
+        globalOptions.output().deleted(node, "Node '" + node + "' removed.");
     }
 }

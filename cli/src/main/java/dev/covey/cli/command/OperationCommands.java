@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,27 +27,27 @@ public final class OperationCommands {
     }
 
     @Command(name = "list", description = "Lists operations.")
-    void list(@Mixin Connection connection) {
-        print(connection);
+    void list(@Mixin GlobalOptions options) {
+        print(options);
     }
 
-    static void print(Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("ID", "/id"),
-                        Column.at("TYPE", "/type"),
-                        Column.at("SUBJECT", "/subject"),
-                        Column.at("STATE", "/status/state"),
-                        Column.at("BY", "/actor"),
-                        Column.time("STARTED", "/createdAt"));
-        connection
+    static void print(GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("ID", "/id"),
+                        TableColumn.at("TYPE", "/type"),
+                        TableColumn.at("SUBJECT", "/subject"),
+                        TableColumn.at("STATE", "/status/state"),
+                        TableColumn.at("BY", "/actor"),
+                        TableColumn.time("STARTED", "/createdAt"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no operations.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no operations.");
     }
 
     @Command(name = "show", description = "Shows one operation with its stages and log.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
             @Option(
                             names = "--code",
@@ -56,47 +56,47 @@ public final class OperationCommands {
                                             + " master.")
                     boolean code) {
         if (code) {
-            code(connection, id);
+            code(options, id);
             return;
         }
-        ObjectNode operation = Json.readObject(connection.client().get(Api.of(ALL, id)).body());
-        if (connection.output().machine()) {
-            connection.output().document(operation);
+        ObjectNode operation = Json.readObject(options.client().get(ApiRequests.of(ALL, id)).body());
+        if (options.output().isMachineReadable()) {
+            options.output().document(operation);
             return;
         }
         ObjectNode brief = operation.deepCopy();
         brief.withObject("status").remove(List.of("stages", "log"));
-        connection.output().show(brief);
-        Table stages =
-                new Table(
-                        Column.at("STAGE", "/name"),
-                        Column.at("STATE", "/state"),
-                        Column.at("MESSAGE", "/message"));
-        connection.output().lines(stages.lines(operation.at("/status/stages")));
-        connection
+        options.output().show(brief);
+        TextTable stages =
+                new TextTable(
+                        TableColumn.at("STAGE", "/name"),
+                        TableColumn.at("STATE", "/state"),
+                        TableColumn.at("MESSAGE", "/message"));
+        options.output().lines(stages.lines(operation.at("/status/stages")));
+        options
                 .output()
-                .lines(operation.at("/status/log").valueStream().map(Cells::text).toList());
+                .lines(operation.at("/status/log").valueStream().map(CellFormatter::text).toList());
     }
 
-    private static void code(Connection connection, String id) {
-        JsonNode answer = connection.client().get(Api.of(ALL, id) + "/code").json();
-        if (connection.output().machine()) {
-            connection.output().document(answer);
+    private static void code(GlobalOptions options, String id) {
+        JsonNode answer = options.client().get(ApiRequests.of(ALL, id) + "/code").json();
+        if (options.output().isMachineReadable()) {
+            options.output().document(answer);
         } else {
-            connection.output().value(Cells.text(answer.path("code")));
+            options.output().value(CellFormatter.text(answer.path("code")));
         }
     }
 
     @Command(name = "confirm", description = "Confirms an operation with its code.")
     void confirm(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id,
             @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.")
                     String code) {
         var confirmed =
-                connection.client().post(Api.of(ALL, id) + ":confirm", Api.body("code", code));
-        follow.until(connection, confirmed.json(), clock);
+                options.client().post(ApiRequests.of(ALL, id) + ":confirm", ApiRequests.body("code", code));
+        follow.await(options, confirmed.json(), clock);
     }
 
     @Command(
@@ -105,13 +105,13 @@ public final class OperationCommands {
                     "Retries a failed operation. SSH credentials are not stored, so provide them"
                             + " again.")
     void retry(
-            @Mixin Connection connection,
-            @Mixin Follow follow,
-            @Mixin SshLogin login,
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin SshLoginOptions login,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
-        ObjectNode body = Api.body();
+        ObjectNode body = ApiRequests.body();
         if (login.given()) {
-            JsonNode was = connection.client().get(Api.of(ALL, id)).json().path("parameters");
+            JsonNode was = options.client().get(ApiRequests.of(ALL, id)).json().path("parameters");
             String host = was.path("host").asString("");
             ObjectNode server = body.putObject("server").put("host", host);
             server.put("port", was.path("port").asInt(22));
@@ -119,15 +119,15 @@ public final class OperationCommands {
             server.put("hostKey", was.path("hostKey").asString(""));
             login.addTo(server, host);
         }
-        var started = connection.client().post(Api.of(ALL, id) + ":retry", body).json();
-        follow.until(connection, started, clock);
+        var started = options.client().post(ApiRequests.of(ALL, id) + ":retry", body).json();
+        follow.await(options, started, clock);
     }
 
     @Command(name = "cancel", description = "Cancels an operation.")
     void cancel(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
-        var changed = connection.client().post(Api.of(ALL, id) + ":cancel", Api.body());
-        connection.output().done(changed.json(), "Operation " + id + " is being cancelled.");
+        var changed = options.client().post(ApiRequests.of(ALL, id) + ":cancel", ApiRequests.body());
+        options.output().done(changed.json(), "Operation " + id + " is being cancelled.");
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.Reply;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Output;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,24 +16,24 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "quorum", description = "Shows and recovers the masters' quorum.")
 public final class QuorumCommands {
 
-    private static final Table MEMBERS =
-            new Table(
-                    Column.at("NAME", "/name"),
-                    new Column("ROLE", QuorumCommands::role),
-                    Column.at("STATE", "/state"),
-                    Column.at("ZONE", "/zone"),
-                    Column.at("ADDRESSES", "/addresses"),
-                    Column.at("LAG", "/lagEntries"),
-                    Column.at("LAST CONTACT MS", "/lastContactMillis"),
-                    Column.at("CLOCK AHEAD MS", "/clockAheadMillis"),
-                    Column.at("ID", "/node"));
+    private static final TextTable MEMBERS =
+            new TextTable(
+                    TableColumn.at("NAME", "/name"),
+                    new TableColumn("ROLE", QuorumCommands::role),
+                    TableColumn.at("STATE", "/state"),
+                    TableColumn.at("ZONE", "/zone"),
+                    TableColumn.at("ADDRESSES", "/addresses"),
+                    TableColumn.at("LAG", "/lagEntries"),
+                    TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
+                    TableColumn.at("CLOCK AHEAD MS", "/clockAheadMillis"),
+                    TableColumn.at("ID", "/node"));
 
     @Command(name = "show", description = "Shows the voters and the fault tolerance.")
-    void show(@Mixin Connection connection, @Mixin StatusOptions options) {
-        StatusReport report = report(connection, options);
+    void show(@Mixin GlobalOptions globalOptions, @Mixin StatusOptions options) {
+        StatusReport report = report(globalOptions, options);
         JsonNode masters = report.masters();
-        Output output = connection.output();
-        if (output.machine()) {
+        OutputPrinter output = globalOptions.output();
+        if (output.isMachineReadable()) {
             output.document(report.withProblems(masters));
         } else {
             List<String> lines =
@@ -49,13 +49,13 @@ public final class QuorumCommands {
     }
 
     /** A report that has at least the masters. */
-    static StatusReport report(Connection connection, StatusOptions options) {
-        return options.examine(connection).orElseGet(() -> ask(connection, Json.object()));
+    static StatusReport report(GlobalOptions globalOptions, StatusOptions options) {
+        return options.examine(globalOptions).orElseGet(() -> ask(globalOptions, Json.object()));
     }
 
     /** Asks the one master that was chosen; it cannot tell why a quorum is missing. */
-    static StatusReport ask(Connection connection, JsonNode cluster) {
-        Reply reply = connection.client().get(Api.of("masters"));
+    static StatusReport ask(GlobalOptions globalOptions, JsonNode cluster) {
+        ApiReply reply = globalOptions.client().get(ApiRequests.of("masters"));
         JsonNode masters = reply.json();
         List<String> problems = new ArrayList<>();
         reply.staleSeconds().ifPresent(s -> problems.add("This answer may be " + s + " s old."));
@@ -74,8 +74,8 @@ public final class QuorumCommands {
         lines.add(fact("Quorum", line(masters)));
         lines.add(fact("Survives", survives(quorum)));
         lines.add(fact("Active master", leader(masters)));
-        lines.add(fact("Epoch", Cells.text(masters.path("epoch"))));
-        lines.add(fact("Term", Cells.text(masters.path("term"))));
+        lines.add(fact("Epoch", CellFormatter.text(masters.path("epoch"))));
+        lines.add(fact("Term", CellFormatter.text(masters.path("term"))));
         if (masters.has("electionTimeoutMillis")) {
             long millis = masters.path("electionTimeoutMillis").asLong(0);
             lines.add(
@@ -83,8 +83,8 @@ public final class QuorumCommands {
                             "Timeouts",
                             "election " + millis + " ms, heartbeat " + millis / 20 + " ms"));
         }
-        lines.add(fact("Log", "committed up to " + Cells.text(masters.path("committed"))));
-        lines.add(fact("Revision", Cells.text(masters.path("revision"))));
+        lines.add(fact("Log", "committed up to " + CellFormatter.text(masters.path("committed"))));
+        lines.add(fact("Revision", CellFormatter.text(masters.path("revision"))));
         lines.add(
                 fact(
                         "Membership",
@@ -93,18 +93,18 @@ public final class QuorumCommands {
         if (recovered.isObject()) {
             lines.add(fact("Recovered", recovered(recovered)));
         }
-        lines.add(fact("Cluster time", Cells.time(masters.path("at"))));
+        lines.add(fact("Cluster time", CellFormatter.time(masters.path("at"))));
         return lines;
     }
 
     private static String recovered(JsonNode recovered) {
-        String without = Cells.text(recovered.path("without"));
+        String without = CellFormatter.text(recovered.path("without"));
         return "epoch %s started on %s at %s by %s%s"
                 .formatted(
-                        Cells.text(recovered.path("epoch")),
-                        Cells.text(recovered.path("on")),
-                        Cells.time(recovered.path("at")),
-                        Cells.text(recovered.path("by")),
+                        CellFormatter.text(recovered.path("epoch")),
+                        CellFormatter.text(recovered.path("on")),
+                        CellFormatter.time(recovered.path("at")),
+                        CellFormatter.text(recovered.path("by")),
                         without.isEmpty() ? "" : ", without " + without);
     }
 
@@ -119,19 +119,19 @@ public final class QuorumCommands {
     static String line(JsonNode masters) {
         JsonNode quorum = masters.path("quorum");
         if (quorum.has("summary")) {
-            return Cells.text(quorum.path("summary"));
+            return CellFormatter.text(quorum.path("summary"));
         }
         String led =
-                Cells.text(masters.path("leader")).isEmpty()
+                CellFormatter.text(masters.path("leader")).isEmpty()
                         ? "this master knows no leader; %s have votes, %s needed"
                                 .formatted(
-                                        Cells.text(quorum.path("voters")),
-                                        Cells.text(quorum.path("needed")))
+                                        CellFormatter.text(quorum.path("voters")),
+                                        CellFormatter.text(quorum.path("needed")))
                         : "%s of %s votes available, %s needed"
                                 .formatted(
-                                        Cells.text(quorum.path("reached")),
-                                        Cells.text(quorum.path("voters")),
-                                        Cells.text(quorum.path("needed")));
+                                        CellFormatter.text(quorum.path("reached")),
+                                        CellFormatter.text(quorum.path("voters")),
+                                        CellFormatter.text(quorum.path("needed")));
         return "%s (%s)".formatted(quorum.path("ok").asBoolean(false) ? "yes" : "NO", led);
     }
 
@@ -144,7 +144,7 @@ public final class QuorumCommands {
         if (mayLose == 0) {
             return "no further loss of a vote";
         }
-        String zones = Cells.text(quorum.path("fatalZones"));
+        String zones = CellFormatter.text(quorum.path("fatalZones"));
         return "the loss of %d more vote%s%s"
                 .formatted(
                         mayLose,
@@ -156,7 +156,7 @@ public final class QuorumCommands {
     static String leader(JsonNode masters) {
         for (JsonNode master : masters.path("items")) {
             if (master.path("state").asString("").equals("active")) {
-                return Cells.text(master.path("name"));
+                return CellFormatter.text(master.path("name"));
             }
         }
         return masters.at("/quorum/certain").asBoolean(false) ? "none" : "unknown";

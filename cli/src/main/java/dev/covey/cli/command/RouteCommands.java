@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,29 +15,29 @@ public final class RouteCommands {
     private static final String ALL = "routes";
 
     @Command(name = "list", description = "Lists routes.")
-    void list(@Mixin Connection connection) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("ALGORITHM", "/algorithm"),
-                        Column.at("INBOUNDS", "/status/inbounds"),
-                        Column.at("LIVE", "/status/live"));
-        connection
+    void list(@Mixin GlobalOptions options) {
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("ALGORITHM", "/algorithm"),
+                        TableColumn.at("INBOUNDS", "/status/inbounds"),
+                        TableColumn.at("LIVE", "/status/live"));
+        options
                 .output()
-                .list(connection.client().list(Api.of(ALL)), table, "There are no routes.");
+                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no routes.");
     }
 
     @Command(name = "show", description = "Shows one route.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ROUTE", description = "The route's name or id.")
                     String name) {
-        connection.output().show(connection.client().get(Api.of(ALL, name)).json());
+        options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     @Command(name = "create", description = "Creates a route.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--algorithm",
@@ -45,17 +45,17 @@ public final class RouteCommands {
                             description =
                                     "Balancing algorithm: leastLoaded (default) or roundRobin.")
                     @Nullable String algorithm) {
-        var body = Api.body("name", name, "algorithm", algorithm);
-        connection
+        var body = ApiRequests.body("name", name, "algorithm", algorithm);
+        options
                 .output()
                 .done(
-                        connection.client().post(Api.of(ALL), body).json(),
+                        options.client().post(ApiRequests.of(ALL), body).json(),
                         "Route '" + name + "' created.");
     }
 
     @Command(name = "update", description = "Updates a route.")
     void update(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ROUTE", description = "The route's name or id.") String name,
             @Option(names = "--name", paramLabel = "NEW", description = "New name.")
                     @Nullable String other,
@@ -64,22 +64,22 @@ public final class RouteCommands {
                             paramLabel = "WORD",
                             description = "Balancing algorithm: leastLoaded or roundRobin.")
                     @Nullable String algorithm) {
-        var body = Api.body("name", other, "algorithm", algorithm);
-        connection
+        var body = ApiRequests.body("name", other, "algorithm", algorithm);
+        options
                 .output()
                 .done(
-                        connection.client().patch(Api.of(ALL, name), body).json(),
+                        options.client().patch(ApiRequests.of(ALL, name), body).json(),
                         "Route '" + name + "' is updated.");
     }
 
     @Command(name = "delete", description = "Deletes a route and keeps its inbounds.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "ROUTE", description = "The route's name or id.")
                     String name) {
         confirm.ask("Delete route '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "Route '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "Route '" + name + "' deleted.");
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class SecretSource {
         } catch (IOException e) {
             // reported below, like an empty file
         }
-        throw new Refusal(
+        throw new CliException(
                 ExitCode.USAGE,
                 "Expected a secret in the first line of '%s', but there is none.".formatted(file));
     }

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,25 +13,25 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "standby", description = "Manages off-site standby copies of the cluster.")
 public final class StandbyCommands {
 
-    private static final Table TABLE =
-            new Table(
-                    Column.at("NAME", "/name"),
-                    Column.at("STATE", "/state"),
-                    Column.at("ZONE", "/zone"),
-                    Column.at("ENTRIES BEHIND", "/lagEntries"),
-                    Column.at("LAST CONTACT MS", "/lastContactMillis"),
-                    Column.at("ID", "/node"));
+    private static final TextTable TABLE =
+            new TextTable(
+                    TableColumn.at("NAME", "/name"),
+                    TableColumn.at("STATE", "/state"),
+                    TableColumn.at("ZONE", "/zone"),
+                    TableColumn.at("ENTRIES BEHIND", "/lagEntries"),
+                    TableColumn.at("LAST CONTACT MS", "/lastContactMillis"),
+                    TableColumn.at("ID", "/node"));
 
     @Command(name = "status", description = "Lists observers and their replication lag.")
-    void status(@Mixin Connection connection) {
+    void status(@Mixin GlobalOptions options) {
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
-        for (JsonNode member : connection.client().get(Api.of("masters")).json().path("items")) {
+        for (JsonNode member : options.client().get(ApiRequests.of("masters")).json().path("items")) {
             if (member.path("observer").asBoolean(false)) {
                 items.add(member);
             }
         }
-        connection
+        options
                 .output()
                 .list(
                         answer,

@@ -1,9 +1,9 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,12 +40,12 @@ public record StatusReport(
     }
 
     /** Prints the problems for a person, and ends with exit code 6 if no master answered. */
-    void finish(Output output) {
-        if (!output.machine()) {
-            problems.forEach(problem -> output.note("Problem: " + Cells.safe(problem)));
+    void finish(OutputPrinter output) {
+        if (!output.isMachineReadable()) {
+            problems.forEach(problem -> output.note("Problem: " + CellFormatter.safe(problem)));
         }
         if (!answered) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.UNAVAILABLE,
                     "No master answered; this is only what this machine knows.");
         }

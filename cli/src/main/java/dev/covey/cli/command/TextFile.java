@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -29,7 +29,7 @@ final class TextFile {
         } catch (IOException e) {
             // reported below, like an oversized file
         }
-        throw new Refusal(
+        throw new CliException(
                 ExitCode.USAGE,
                 "Expected '%s' to be a readable text file of at most 256 KiB, but it is not."
                         .formatted(file));

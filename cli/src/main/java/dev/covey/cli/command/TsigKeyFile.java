@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ final class TsigKeyFile {
     /** Returns the key's name, algorithm and secret as API fields. */
     static ObjectNode read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            String text = Secrets.text(in);
-            return Api.body(
+            String text = SecretReader.text(in);
+            return ApiRequests.body(
                     "keyName", find(NAME, text, file),
                     "algorithm", find(ALGORITHM, text, file),
                     "secret", find(SECRET, text, file));
         } catch (IOException e) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.FAILED,
                     "Expected to read %s, but it is missing or not readable.".formatted(file));
         }
@@ -38,7 +38,7 @@ final class TsigKeyFile {
     private static String find(Pattern what, String text, Path file) {
         Matcher found = what.matcher(text);
         if (!found.find()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected a key as 'tsig-keygen covey' writes it in %s, but there is none."
                             .formatted(file));

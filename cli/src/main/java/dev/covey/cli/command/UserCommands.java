@@ -1,9 +1,9 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Qr;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TerminalQrCode;
+import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,39 +30,39 @@ public final class UserCommands {
 
     @Command(name = "list", description = "Lists users.")
     void list(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Option(
                             names = "--search",
                             paramLabel = "TEXT",
                             description = "List only users whose name contains this text.")
                     @Nullable String search) {
-        Table table =
-                new Table(
-                        Column.at("NAME", "/name"),
-                        Column.at("STATE", "/status/state"),
-                        Column.bytes("USED", "/usedBytes"),
-                        new Column("LIMIT", UserCommands::limit),
-                        new Column("EXPIRES", u -> orNever(u.path("expiresAt"))),
-                        Column.at("ONLINE", "/online"),
-                        Column.at("NOTE", "/note"));
-        connection
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("STATE", "/status/state"),
+                        TableColumn.bytes("USED", "/usedBytes"),
+                        new TableColumn("LIMIT", UserCommands::limit),
+                        new TableColumn("EXPIRES", u -> orNever(u.path("expiresAt"))),
+                        TableColumn.at("ONLINE", "/online"),
+                        TableColumn.at("NOTE", "/note"));
+        options
                 .output()
                 .list(
-                        connection.client().list(Api.of(ALL) + Api.query("q", search)),
+                        options.client().list(ApiRequests.of(ALL) + ApiRequests.query("q", search)),
                         table,
                         "There are no users.");
     }
 
     @Command(name = "show", description = "Shows one user.")
     void show(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
-        connection.output().show(connection.client().get(Api.of(ALL, name)).json());
+        options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     @Command(name = "create", description = "Creates a user.")
     void create(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @Option(
                             names = "--limit",
@@ -85,17 +85,17 @@ public final class UserCommands {
                     @Nullable String note) {
         ObjectNode body = body(limit, expires, routes, note);
         body.put("name", name);
-        connection
+        options
                 .output()
                 .done(
-                        connection.client().post(Api.of(ALL), body).json(),
+                        options.client().post(ApiRequests.of(ALL), body).json(),
                         "User '%s' created. Get their link with: covey user link %s"
                                 .formatted(name, name));
     }
 
     @Command(name = "update", description = "Updates a user.")
     void update(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
             @Option(names = "--name", paramLabel = "NEW", description = "New name.")
                     @Nullable String other,
@@ -130,34 +130,34 @@ public final class UserCommands {
         if (enabled != null) {
             body.put("enabled", enabled);
         }
-        connection
+        options
                 .output()
                 .done(
-                        connection.client().patch(Api.of(ALL, name), body).json(),
+                        options.client().patch(ApiRequests.of(ALL, name), body).json(),
                         "User '" + name + "' is updated.");
     }
 
     @Command(name = "delete", description = "Deletes a user and closes their connections.")
     void delete(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         confirm.ask("Delete user '" + name + "'");
-        connection.client().delete(Api.of(ALL, name));
-        connection.output().gone(name, "User '" + name + "' deleted.");
+        options.client().delete(ApiRequests.of(ALL, name));
+        options.output().deleted(name, "User '" + name + "' deleted.");
     }
 
     @Command(name = "link", description = "Prints a user's subscription link.")
     void link(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
             @Option(names = "--direct", description = "Print direct client links instead.")
                     boolean direct) {
-        JsonNode links = connection.client().get(Api.of(ALL, name) + "/link").json();
-        if (connection.output().machine()) {
-            connection.output().document(links);
+        JsonNode links = options.client().get(ApiRequests.of(ALL, name) + "/link").json();
+        if (options.output().isMachineReadable()) {
+            options.output().document(links);
         } else if (direct) {
-            connection
+            options
                     .output()
                     .lines(
                             links.path("links")
@@ -165,44 +165,44 @@ public final class UserCommands {
                                     .map(l -> l.path("link").asString(""))
                                     .toList());
         } else {
-            connection.output().value(links.path("subscriptionUrl").asString(""));
+            options.output().value(links.path("subscriptionUrl").asString(""));
         }
     }
 
     @Command(name = "qr", description = "Shows the subscription link as a QR code.")
     void qr(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name,
             @Option(names = "--direct", description = "Show the first direct client link instead.")
                     boolean direct) {
-        JsonNode links = connection.client().get(Api.of(ALL, name) + "/link").json();
+        JsonNode links = options.client().get(ApiRequests.of(ALL, name) + "/link").json();
         String text =
                 direct
                         ? links.at("/links/0/link").asString("")
                         : links.path("subscriptionUrl").asString("");
-        if (connection.output().machine()) {
-            connection.output().document(Json.object().put("link", text));
+        if (options.output().isMachineReadable()) {
+            options.output().document(Json.object().put("link", text));
         } else {
-            connection.output().lines(Qr.lines(text));
+            options.output().lines(TerminalQrCode.lines(text));
         }
     }
 
     @Command(name = "reset", description = "Resets a user's traffic usage to zero.")
     void reset(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
-        var changed = connection.client().post(Api.of(ALL, name) + ":reset", Api.body());
-        connection.output().done(changed.json(), "User '" + name + "' had their data usage reset.");
+        var changed = options.client().post(ApiRequests.of(ALL, name) + ":reset", ApiRequests.body());
+        options.output().done(changed.json(), "User '" + name + "' had their data usage reset.");
     }
 
     @Command(name = "revoke", description = "Replaces a user's link and credential.")
     void revoke(
-            @Mixin Connection connection,
-            @Mixin Confirm confirm,
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         confirm.ask("Revoke all links of user '" + name + "'");
-        var changed = connection.client().post(Api.of(ALL, name) + ":revoke", Api.body());
-        connection
+        var changed = options.client().post(ApiRequests.of(ALL, name) + ":revoke", ApiRequests.body());
+        options
                 .output()
                 .done(
                         changed.json(),
@@ -215,9 +215,9 @@ public final class UserCommands {
             @Nullable List<String> routes,
             @Nullable String note) {
         ObjectNode body =
-                Api.body(
+                ApiRequests.body(
                         "dataLimitBytes",
-                        limit == null ? null : Api.size(limit),
+                        limit == null ? null : ApiRequests.size(limit),
                         "routes",
                         List.of("").equals(routes) ? List.of() : routes,
                         "note",
@@ -225,18 +225,18 @@ public final class UserCommands {
         if ("never".equals(expires)) {
             body.putNull("expiresAt");
         } else if (expires != null) {
-            body.put("expiresAt", Api.when(expires, clock).toString());
+            body.put("expiresAt", ApiRequests.parseInstant(expires, clock).toString());
         }
         return body;
     }
 
     private static String limit(JsonNode user) {
         long limit = user.path("dataLimitBytes").asLong(0);
-        return limit == 0 ? "none" : Cells.bytes(limit);
+        return limit == 0 ? "none" : CellFormatter.bytes(limit);
     }
 
     private static String orNever(JsonNode at) {
-        String text = Cells.time(at);
+        String text = CellFormatter.time(at);
         return text.isEmpty() ? "never" : text;
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Cells;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.UUID;
@@ -16,17 +16,17 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "webhook", description = "Configures a webhook for events.")
 public final class WebhookCommands {
 
-    private static final String WEBHOOK = Api.of("webhook");
+    private static final String WEBHOOK = ApiRequests.of("webhook");
 
     @Command(name = "show", description = "Shows the webhook settings.")
-    void show(@Mixin Connection connection) {
-        JsonNode webhook = connection.client().get(Api.cluster()).json().path("webhook");
+    void show(@Mixin GlobalOptions options) {
+        JsonNode webhook = options.client().get(ApiRequests.cluster()).json().path("webhook");
         if (webhook.isMissingNode()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.NOT_FOUND,
                     "There is no webhook. Set one up with 'covey webhook set'.");
         }
-        connection.output().show(webhook);
+        options.output().show(webhook);
     }
 
     @Command(
@@ -35,7 +35,7 @@ public final class WebhookCommands {
                     "Sets the webhook URL and prints the signing secret. Requests follow the"
                             + " Standard Webhooks specification.")
     void set(
-            @Mixin Connection connection,
+            @Mixin GlobalOptions options,
             @Parameters(paramLabel = "URL", description = "HTTPS URL that receives events.")
                     String url,
             @Option(
@@ -50,14 +50,14 @@ public final class WebhookCommands {
                                     "Read the secret from standard input instead of generating"
                                             + " one.")
                     boolean secretFromInput) {
-        String secret = secretFromInput ? Secrets.fromInput() : secret();
+        String secret = secretFromInput ? SecretReader.fromInput() : secret();
         JsonNode answer =
-                connection
+                options
                         .client()
-                        .put(WEBHOOK, Api.body("url", url, "secret", secret, "severity", severity))
+                        .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity))
                         .json();
         String told = "Webhook saved. Try it with 'covey webhook test'.";
-        connection
+        options
                 .output()
                 .done(
                         answer,
@@ -81,15 +81,15 @@ public final class WebhookCommands {
     }
 
     @Command(name = "test", description = "Sends a test message and prints the response.")
-    void test(@Mixin Connection connection) {
-        JsonNode answer = connection.client().post(WEBHOOK + ":test", Api.body()).json();
-        connection.output().done(answer, "Response: " + Cells.text(answer.path("answer")));
+    void test(@Mixin GlobalOptions options) {
+        JsonNode answer = options.client().post(WEBHOOK + ":test", ApiRequests.body()).json();
+        options.output().done(answer, "Response: " + CellFormatter.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Removes the webhook.")
-    void delete(@Mixin Connection connection, @Mixin Confirm confirm) {
+    void delete(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm) {
         confirm.ask("Remove the webhook");
-        connection.client().delete(WEBHOOK);
-        connection.output().gone("webhook", "Webhook removed.");
+        options.client().delete(WEBHOOK);
+        options.output().deleted("webhook", "Webhook removed.");
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.birth.Founding;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create", description = "Creates a cluster and runs its first node.")
 final class CreateCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
     @Mixin NodeOptions options = new NodeOptions();
 
     @Parameters(paramLabel = "NAME", description = "The cluster's name.")

@@ -1,9 +1,9 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.command.Connection;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Output;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TextTable;
 import dev.covey.dist.contact.Parted;
 import dev.covey.dist.contact.Reach;
 import dev.covey.dist.directory.DataDirectory;
@@ -35,16 +35,16 @@ final class DivergedCommand implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration AGAIN = Duration.ofMillis(200);
 
-    private static final Table CHANGES =
-            new Table(
-                    Column.at("REVISION", "/revision"),
-                    Column.time("WHEN", "/at"),
-                    Column.at("WHAT", "/what"),
-                    Column.at("KIND", "/kind"),
-                    Column.at("NAME", "/name"),
-                    Column.at("BY", "/by"));
+    private static final TextTable CHANGES =
+            new TextTable(
+                    TableColumn.at("REVISION", "/revision"),
+                    TableColumn.time("WHEN", "/at"),
+                    TableColumn.at("WHAT", "/what"),
+                    TableColumn.at("KIND", "/kind"),
+                    TableColumn.at("NAME", "/name"),
+                    TableColumn.at("BY", "/by"));
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     private final Clock clock = Clock.system();
 
@@ -88,8 +88,8 @@ final class DivergedCommand implements Runnable {
             item.put("at", change.at().map(Object::toString).orElse(null));
             item.put("by", change.by());
         }
-        Output output = connection.output();
-        if (!output.machine()) {
+        OutputPrinter output = connection.output();
+        if (!output.isMachineReadable()) {
             output.note(
                     "The cluster was recovered without this master in epoch %d, at %s. %s:"
                             .formatted(
@@ -101,7 +101,7 @@ final class DivergedCommand implements Runnable {
                                                     + " be missing"));
         }
         output.list(answer, CHANGES, "None: the cluster has all of this master's changes.");
-        if (!output.machine()) {
+        if (!output.isMachineReadable()) {
             output.note(
                     "Repeat the changes that you still need. Then run 'covey leave --yes'"
                             + " (--keep-data keeps a copy) and join again.");

@@ -1,12 +1,12 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.StatusOptions;
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.doctor.Doctor;
 import dev.covey.dist.doctor.Finding;
@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
                         + " if a check fails.")
 final class DoctorCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
     @Mixin StatusOptions options = new StatusOptions();
 
     @Override
@@ -44,18 +44,18 @@ final class DoctorCommand implements Runnable {
                     .put("found", finding.found())
                     .put("remedy", finding.remedy());
         }
-        Table table =
-                new Table(
-                        Column.at("CHECK", "/check"),
-                        Column.at("VERDICT", "/verdict"),
-                        Column.at("FOUND", "/found"));
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("CHECK", "/check"),
+                        TableColumn.at("VERDICT", "/verdict"),
+                        TableColumn.at("FOUND", "/found"));
         connection.output().list(answer, table, "Nothing was checked.");
-        if (!connection.output().machine()) {
+        if (!connection.output().isMachineReadable()) {
             connection.output().lines(remedies(findings));
         }
         long bad = findings.stream().filter(f -> f.verdict() == Verdict.BAD).count();
         if (bad > 0) {
-            throw new Refusal(ExitCode.FAILED, bad + " of these must be fixed.");
+            throw new CliException(ExitCode.FAILED, bad + " of these must be fixed.");
         }
     }
 
@@ -63,7 +63,7 @@ final class DoctorCommand implements Runnable {
     private static List<String> remedies(List<Finding> findings) {
         return findings.stream()
                 .filter(finding -> !finding.remedy().isEmpty())
-                .map(finding -> Cells.safe(finding.check() + ": " + finding.remedy()))
+                .map(finding -> CellFormatter.safe(finding.check() + ": " + finding.remedy()))
                 .distinct()
                 .flatMap(line -> Stream.of("", line))
                 .toList();

@@ -1,7 +1,7 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
 import dev.covey.dist.preflight.Preflight;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
@@ -28,10 +28,10 @@ final class FirstSteps {
     private static final String API = "/v1/clusters/self";
     private static final int HTTPS = 443;
 
-    private final Client client;
+    private final ApiClient client;
     private final List<String> remarks = new ArrayList<>();
 
-    FirstSteps(Client client) {
+    FirstSteps(ApiClient client) {
         this.client = client;
     }
 
@@ -60,10 +60,10 @@ final class FirstSteps {
         body.put("port", port).put("route", route);
         try {
             client.post(API + "/inbounds", body);
-        } catch (Refusal refusal) {
+        } catch (CliException exception) {
             remarks.add(
                     "The masquerade site failed its check: %s The inbound is made, but"
-                                    .formatted(refusal.getMessage())
+                                    .formatted(exception.getMessage())
                             + " nobody can connect until the site answers: the cluster will be"
                             + " Degraded. Choose another with 'covey inbound update inbound-1"
                             + " --masquerade HOST'.");

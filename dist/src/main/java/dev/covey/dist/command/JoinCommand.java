@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.birth.Joining;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
@@ -30,7 +30,7 @@ class JoinCommand implements Runnable {
 
     private static final int LONGEST = 16 * 1024;
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
     @Mixin NodeOptions options = new NodeOptions();
 
     @Parameters(
@@ -125,7 +125,7 @@ class JoinCommand implements Runnable {
         }
         connection.output().note(Nodes.serve(directory, false));
         Nodes.ready(connection.output(), directory);
-        if (!connection.output().machine()) {
+        if (!connection.output().isMachineReadable()) {
             connection.output().value(node.nodeId());
         }
     }
@@ -151,7 +151,7 @@ class JoinCommand implements Runnable {
             return joining.join(string, directory, plan);
         } catch (ProblemException e) {
             if (e.problem().code().equals(Joining.UNANSWERED)) {
-                throw new Refusal(ExitCode.UNKNOWN, e.problem().message());
+                throw new CliException(ExitCode.UNKNOWN, e.problem().message());
             }
             throw e;
         }

@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.Leaving;
 import dev.covey.dist.contact.Parted;
@@ -29,7 +29,7 @@ final class LeaveCommand implements Runnable {
 
     private static final Duration END = Duration.ofSeconds(60);
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     @Option(
             names = "--keep-data",
@@ -49,7 +49,7 @@ final class LeaveCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = Nodes.need(directory);
         if (!yes) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE,
                     "Expected --yes, because node '%s' leaves cluster '%s' permanently."
                             .formatted(node.name(), node.clusterName()));
@@ -65,7 +65,7 @@ final class LeaveCommand implements Runnable {
         }
         connection
                 .output()
-                .gone(
+                .deleted(
                         node.name(),
                         "Node '%s' has left '%s'.".formatted(node.name(), node.clusterName()));
         Background.of(Home.find(), directory.root()).remove();
@@ -84,7 +84,7 @@ final class LeaveCommand implements Runnable {
                         .map(NodeHealth::duplicate)
                         .orElse("");
         if (!why.isEmpty()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.CONFLICT,
                     why + " Leaving would remove the original. Run 'covey uninstall' here.");
         }

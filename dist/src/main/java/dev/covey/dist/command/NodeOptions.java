@@ -1,6 +1,6 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.Client;
+import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.LinkOptions;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
@@ -216,7 +216,7 @@ final class NodeOptions {
     }
 
     /** Sends this master's changed name, zone and public address to the cluster. */
-    void tell(Client client, NodeFile node) {
+    void tell(ApiClient client, NodeFile node) {
         ObjectNode asked = Json.object();
         Stream.of(
                         Map.entry("name", Optional.ofNullable(nodeName)),

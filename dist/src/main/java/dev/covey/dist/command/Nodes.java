@@ -1,9 +1,9 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Contexts;
-import dev.covey.cli.client.Target;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
@@ -100,7 +100,7 @@ final class Nodes {
     }
 
     /** Reports that the node is ready. */
-    static void ready(Output output, DataDirectory directory) {
+    static void ready(OutputPrinter output, DataDirectory directory) {
         NodeFile node = need(directory);
         output.done(
                 Json.object()
@@ -127,9 +127,9 @@ final class Nodes {
     }
 
     /** Returns a client for the local master, authenticated as root. */
-    static Client client(DataDirectory directory) {
-        Target.Asked here = new Target.Asked(null, null, directory.root());
-        return new Client(Target.find(here, Contexts.ofUser()));
+    static ApiClient client(DataDirectory directory) {
+        ApiTarget.Overrides here = new ApiTarget.Overrides(null, null, directory.root());
+        return new ApiClient(ApiTarget.find(here, LoginContexts.ofUser()));
     }
 
     static NodeFile need(DataDirectory directory) {

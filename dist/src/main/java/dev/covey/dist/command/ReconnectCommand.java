@@ -1,6 +1,6 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ReconnectCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     @Parameters(
             paramLabel = "HOST[:PORT]",

@@ -1,9 +1,9 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.command.Connection;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.contact.Epochs;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
         })
 class RecoverCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     @Option(
             names = {"-y", "--yes"},
@@ -95,8 +95,8 @@ class RecoverCommand implements Runnable {
 
     private void show(RecoveryPlan plan, boolean first) {
         PlanText text = new PlanText(plan, clock.instant());
-        Output output = connection.output();
-        if (output.machine()) {
+        OutputPrinter output = connection.output();
+        if (output.isMachineReadable()) {
             ObjectNode document = text.document(plan.refusal(acceptLoss));
             output.document(document.put("done", !first));
             return;
@@ -124,7 +124,7 @@ class RecoverCommand implements Runnable {
             return false;
         }
         if (!service.installed()) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.CONFLICT,
                     "Expected the node to be stopped or to run as a service, but process %s runs from %s. Stop it and try again."
                             .formatted(holder.get(), directory.root()));
@@ -152,7 +152,7 @@ class RecoverCommand implements Runnable {
     }
 
     private void say(DataDirectory directory, boolean resumed) {
-        Output output = connection.output();
+        OutputPrinter output = connection.output();
         if (resumed) {
             Nodes.awaitReady(directory);
             output.note("The node is ready.");

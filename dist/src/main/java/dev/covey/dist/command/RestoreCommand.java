@@ -1,11 +1,11 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.CliException;
 import dev.covey.cli.command.BucketOptions;
-import dev.covey.cli.command.Connection;
-import dev.covey.cli.command.Passphrase;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.PassphraseOption;
+import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -39,9 +39,9 @@ import picocli.CommandLine.Parameters;
         })
 final class RestoreCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
     @Mixin NodeOptions options = new NodeOptions();
-    @Mixin Passphrase passphrase = new Passphrase();
+    @Mixin PassphraseOption passphrase = new PassphraseOption();
     @Mixin BucketOptions bucket = new BucketOptions();
 
     @Parameters(
@@ -69,7 +69,7 @@ final class RestoreCommand implements Runnable {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         Nodes.needNone(directory);
         directory.checkEmpty();
-        Output output = connection.output();
+        OutputPrinter output = connection.output();
         BackupArchive archive = archive(directory, output);
         Restoration restoration = new Restoration(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(Restoration.formerAddress(archive));
@@ -98,9 +98,9 @@ final class RestoreCommand implements Runnable {
         Nodes.ready(connection.output(), directory);
     }
 
-    private BackupArchive archive(DataDirectory directory, Output output) {
+    private BackupArchive archive(DataDirectory directory, OutputPrinter output) {
         if (from.isEmpty() == (copy == null)) {
-            throw new Refusal(ExitCode.USAGE, "Expected a PLACE or --from-dir, and not both.");
+            throw new CliException(ExitCode.USAGE, "Expected a PLACE or --from-dir, and not both.");
         }
         if (copy != null) {
             output.note("Reading " + copy);
@@ -126,8 +126,8 @@ final class RestoreCommand implements Runnable {
                         bucket.secretKey().orElseThrow(() -> missing("AWS_SECRET_ACCESS_KEY"))));
     }
 
-    private static Refusal missing(String variable) {
-        return new Refusal(
+    private static CliException missing(String variable) {
+        return new CliException(
                 ExitCode.USAGE,
                 "Expected an access key for the bucket, but " + variable + " is not set.");
     }

@@ -1,6 +1,6 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.Version;
@@ -25,7 +25,7 @@ final class ServerCommand implements Runnable {
     private static final Path RUN = Path.of("/run/covey");
     private static final Duration LONGEST_END = Duration.ofSeconds(10);
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     @Mixin NodeOptions options = new NodeOptions();
 

@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.command.Connection;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.program.Home;
 import dev.covey.dist.program.Installed;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(name = "uninstall", description = "Removes the node and its data from this machine.")
 final class UninstallCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
 
     @Option(names = "--keep-data", description = "Keep the data directory.")
     boolean keepData;
@@ -31,7 +31,7 @@ final class UninstallCommand implements Runnable {
     @Override
     public void run() {
         if (!yes) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
@@ -55,7 +55,7 @@ final class UninstallCommand implements Runnable {
                                 directory.erase();
                             }
                         });
-        connection.output().gone(directory.root().toString(), removeProgram(home));
+        connection.output().deleted(directory.root().toString(), removeProgram(home));
     }
 
     /** Removes an installed program; a checkout, or a package's program, is left alone. */
@@ -71,7 +71,7 @@ final class UninstallCommand implements Runnable {
             program.get().remove();
             return "Covey is removed from this machine.";
         } catch (IOException e) {
-            throw new Refusal(
+            throw new CliException(
                     ExitCode.FAILED, "Expected to remove " + home + ", but: " + e.getMessage());
         }
     }

@@ -1,9 +1,9 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.command.Connection;
-import dev.covey.cli.command.Terminal;
-import dev.covey.cli.output.Output;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.UserTerminal;
+import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.birth.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(name = "up", description = "Creates a one-server cluster if needed and runs it.")
 final class UpCommand implements Runnable {
 
-    @Mixin Connection connection = new Connection();
+    @Mixin GlobalOptions connection = new GlobalOptions();
     @Mixin NodeOptions options = new NodeOptions();
 
     @Option(names = "--name", description = "Name of the cluster. Defaults to covey.")
@@ -44,7 +44,7 @@ final class UpCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        Output output = connection.output();
+        OutputPrinter output = connection.output();
         boolean changed = false;
         if (directory.node().isEmpty()) {
             found(directory, output);
@@ -72,7 +72,7 @@ final class UpCommand implements Runnable {
         }
     }
 
-    private void found(DataDirectory directory, Output output) {
+    private void found(DataDirectory directory, OutputPrinter output) {
         FirstSteps.check(site(), inboundPort);
         NodePlan plan = options.plan();
         String cluster = name == null ? "covey" : name;
@@ -87,7 +87,7 @@ final class UpCommand implements Runnable {
     }
 
     /** Rejects or warns about bootstrap options that cannot change an existing cluster. */
-    private void checkCluster(DataDirectory directory, Output output) {
+    private void checkCluster(DataDirectory directory, OutputPrinter output) {
         String there = Nodes.need(directory).clusterName();
         if (name != null && !name.equals(there)) {
             throw new ProblemException(
@@ -105,13 +105,13 @@ final class UpCommand implements Runnable {
         }
     }
 
-    private void afterStart(DataDirectory directory, Output output) {
+    private void afterStart(DataDirectory directory, OutputPrinter output) {
         NodeFile node = Nodes.need(directory);
         if (!node.master()) {
             Nodes.ready(output, directory);
             return;
         }
-        Client client = Nodes.client(directory);
+        ApiClient client = Nodes.client(directory);
         options.tell(client, node);
         String password = "";
         if (Files.exists(directory.firstSteps())) {
@@ -133,7 +133,7 @@ final class UpCommand implements Runnable {
      * the first login.
      */
     private static String password(DataDirectory directory) {
-        if (Terminal.find().isEmpty()) {
+        if (UserTerminal.find().isEmpty()) {
             return "with the password in " + directory.adminPassword();
         }
         String password = SecretFile.readText(directory.adminPassword(), 1024).orElse("").strip();

@@ -1,9 +1,9 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Refusal;
-import dev.covey.cli.output.Output;
-import dev.covey.cli.output.Qr;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.GivenCertificate;
 import dev.covey.model.json.Json;
@@ -26,11 +26,11 @@ final class Welcome {
     private static final String INDENT = " ".repeat(17);
     private static final String API = "/v1/clusters/self";
 
-    private final Client client;
-    private final Output output;
+    private final ApiClient client;
+    private final OutputPrinter output;
     private final ObjectNode said = Json.object();
 
-    Welcome(Client client, Output output) {
+    Welcome(ApiClient client, OutputPrinter output) {
         this.client = client;
         this.output = output;
     }
@@ -49,14 +49,14 @@ final class Welcome {
         firstUser(node);
         joinCommand();
         ports(node);
-        if (output.machine()) {
+        if (output.isMachineReadable()) {
             output.document(said);
         }
     }
 
     /** A user has links once a worker serves an inbound; that takes a moment after the start. */
     private JsonNode links(String user) {
-        String path = API + "/users/" + Client.part(user) + "/link";
+        String path = API + "/users/" + ApiClient.encodeSegment(user) + "/link";
         JsonNode links = client.get(path).json();
         for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && mayBecomeActive(); i++) {
             TaskRunner.pause(Duration.ofMillis(200));
@@ -99,10 +99,10 @@ final class Welcome {
         boolean trusted = trusted(node);
         if (trusted) {
             row("subscriptionUrl", "Subscription", subscription);
-            lines(Qr.lines(subscription));
+            lines(TerminalQrCode.lines(subscription));
         } else if (!link.isEmpty()) {
             row("link", "Client link", link);
-            lines(Qr.lines(link));
+            lines(TerminalQrCode.lines(link));
             lines(INDENT + why(node));
         }
         if (!trusted) {
@@ -144,7 +144,7 @@ final class Welcome {
                             .json();
             row("joinCommand", "Add a server", made.path("command").asString(""));
             lines(INDENT + "(on the new server, as root, within an hour; more: covey join-info)");
-        } catch (Refusal refusal) {
+        } catch (CliException exception) {
             row("joinCommand", "Add a server", "covey join-info");
         }
     }
@@ -170,7 +170,7 @@ final class Welcome {
     }
 
     private void lines(List<String> lines) {
-        if (!output.machine()) {
+        if (!output.isMachineReadable()) {
             output.lines(lines);
         }
     }

@@ -1,8 +1,8 @@
 package dev.covey.dist.doctor;
 
-import dev.covey.cli.client.Reply;
+import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.SingleRequest;
-import dev.covey.cli.client.Target;
+import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.UnixSocket;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
@@ -37,7 +37,7 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
 
     /** Asks the master on this machine through its Unix socket. */
     MasterReply ask(DataDirectory directory) {
-        String token = Target.local(directory.root()).map(Target::token).orElse("");
+        String token = ApiTarget.local(directory.root()).map(ApiTarget::token).orElse("");
         try {
             return request(UnixSocket.open(directory.apiSocket(), millis(timeout)), token);
         } catch (SocketTimeoutException e) {
@@ -76,7 +76,7 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
     }
 
     private MasterReply request(Socket socket, String token) throws IOException {
-        Reply reply =
+        ApiReply reply =
                 SingleRequest.get(
                         socket,
                         "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(),

@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.cli.client.Client;
+import dev.covey.cli.client.ApiClient;
 import dev.covey.master.provision.ConnectJob;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
@@ -31,7 +31,7 @@ final class JoinStrings implements ConnectJob.JoinStringSource {
     @Override
     public void withdraw(String joinString) {
         String id = JoinString.parse(joinString).secretId();
-        Client client = own.client();
+        ApiClient client = own.client();
         for (JsonNode string : client.get(STRINGS).json().path("items")) {
             if (string.path("id").asString("").equals(id)) {
                 for (JsonNode node : string.path("status").path("usedBy")) {

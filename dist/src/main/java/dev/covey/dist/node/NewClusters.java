@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Refusal;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
 import dev.covey.master.provision.RemoteBootstrapJob;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
@@ -22,11 +22,11 @@ record NewClusters(OwnApi own) implements RemoteBootstrapJob.ClusterLinker {
                 .put("token", token);
         try {
             return own.client()
-                    .post(Client.CLUSTERS, body)
+                    .post(ApiClient.CLUSTERS, body)
                     .json()
                     .at("/parameters/cluster")
                     .asString("");
-        } catch (Refusal e) {
+        } catch (CliException e) {
             throw new ProblemException(
                     new Problem.Failed("link_failed", String.valueOf(e.getMessage())));
         }

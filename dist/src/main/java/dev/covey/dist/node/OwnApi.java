@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Target;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiTarget;
 import java.util.Optional;
 
 /**
@@ -12,10 +12,10 @@ import java.util.Optional;
 record OwnApi(Surroundings around, String token) {
 
     /** Creates a client, which is not thread-safe. */
-    Client client() {
+    ApiClient client() {
         var authorities = around.directory().pki().resolve("authorities.crt");
         String server = new LocalAccess(around).server();
-        return new Client(new Target(server, token, Optional.of(authorities)));
+        return new ApiClient(new ApiTarget(server, token, Optional.of(authorities)));
     }
 
     /** Omits the token. */

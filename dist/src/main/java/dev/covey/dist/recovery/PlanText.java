@@ -1,8 +1,8 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.cli.output.Cells;
-import dev.covey.cli.output.Column;
-import dev.covey.cli.output.Table;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.TableColumn;
+import dev.covey.cli.output.TextTable;
 import dev.covey.dist.contact.Epochs.Heard;
 import dev.covey.dist.contact.Reach;
 import dev.covey.model.Problem;
@@ -23,14 +23,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PlanText(RecoveryPlan plan, Instant now) {
 
-    private static final Table MASTERS =
-            new Table(
-                    Column.at("MASTER", "/name"),
-                    Column.at("ANSWERS", "/answers"),
-                    Column.at("REVISION", "/revision"),
-                    Column.at("LAST CHANGE", "/changed"),
-                    Column.at("NO QUORUM FOR", "/staleFor"),
-                    Column.at("PLAN", "/plan"));
+    private static final TextTable MASTERS =
+            new TextTable(
+                    TableColumn.at("MASTER", "/name"),
+                    TableColumn.at("ANSWERS", "/answers"),
+                    TableColumn.at("REVISION", "/revision"),
+                    TableColumn.at("LAST CHANGE", "/changed"),
+                    TableColumn.at("NO QUORUM FOR", "/staleFor"),
+                    TableColumn.at("PLAN", "/plan"));
 
     /** Returns the plan as JSON; its {@code refusal} is null if the recovery is allowed. */
     public ObjectNode document(Optional<Problem> refusal) {
@@ -86,12 +86,12 @@ public record PlanText(RecoveryPlan plan, Instant now) {
         changedAt.ifPresent(
                 at -> {
                     item.put("changedAt", at.toString());
-                    item.put("changed", Cells.brief(Duration.between(at, now)) + " ago");
+                    item.put("changed", CellFormatter.brief(Duration.between(at, now)) + " ago");
                 });
         stale.ifPresent(
                 seconds -> {
                     item.put("staleSeconds", seconds);
-                    item.put("staleFor", Cells.brief(Duration.ofSeconds(seconds)));
+                    item.put("staleFor", CellFormatter.brief(Duration.ofSeconds(seconds)));
                 });
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Reply;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
 import dev.covey.dist.contact.Epochs;
 import dev.covey.dist.contact.Epochs.Heard;
 import dev.covey.dist.contact.Reach;
@@ -45,8 +45,8 @@ public record Survey(DataDirectory directory, NodeFile node, Epochs epochs) {
     }
 
     /** Plans from the running node's API; returns empty if it has not loaded its database. */
-    public Optional<RecoveryPlan> asked(Client client) {
-        Reply reply = client.get("/v1/epoch");
+    public Optional<RecoveryPlan> asked(ApiClient client) {
+        ApiReply reply = client.get("/v1/epoch");
         JsonNode nodes = client.list(CLUSTER + "nodes");
         if (nodes.path("items")
                 .valueStream()

@@ -2,10 +2,10 @@ package dev.covey.dist.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dev.covey.cli.Cli;
-import dev.covey.cli.client.Client;
-import dev.covey.cli.client.Contexts;
-import dev.covey.cli.client.Target;
+import dev.covey.cli.CliFactory;
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.ApiTarget;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.Host;
 import dev.covey.dist.lab.Shell;
@@ -51,7 +51,7 @@ final class InProcessCli {
         String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        var line = Cli.commandLine("test", Cli.commands(InstantSource.system()), words);
+        var line = CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
         line.setOut(writer).setErr(writer);
         int exit =
                 assertTimeoutPreemptively(
@@ -60,9 +60,9 @@ final class InProcessCli {
     }
 
     /** An API client with the rights of root on the host. */
-    static Client client(Host host) {
-        Contexts contexts = new Contexts(host.path("/root/.config/covey"));
-        return new Client(Target.find(new Target.Asked(null, null, data(host)), contexts));
+    static ApiClient client(Host host) {
+        LoginContexts contexts = new LoginContexts(host.path("/root/.config/covey"));
+        return new ApiClient(ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
     }
 
     private static Path data(Host host) {

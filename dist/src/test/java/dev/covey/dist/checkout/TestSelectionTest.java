@@ -58,8 +58,8 @@ final class TestSelectionTest {
                         lines(
                                 "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
                                         + " tools/test/Affected.java ."
-                                        + " cli/src/main/java/dev/covey/cli/output/Table.java"))
-                .contains("dev.covey.cli.output.TableTest", "dev.covey.cli.AnswersTest")
+                                        + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
+                .contains("dev.covey.cli.output.TextTableTest", "dev.covey.cli.AnswersTest")
                 .noneMatch(test -> test.startsWith("dev.covey.master."));
     }
 

@@ -2,16 +2,16 @@ package dev.covey.dist.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.cli.Cli;
+import dev.covey.cli.CliFactory;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 final class TopLevelHelpTest {
     @Test
     void everyCommandIsInAGroupWithOneWholeSentence() {
-        var commands = Cli.commands(InstantSource.system());
+        var commands = CliFactory.commands(InstantSource.system());
         NodeCommandLine.addTo(commands);
-        String help = Cli.commandLine("0", commands).getUsageMessage();
+        String help = CliFactory.commandLine("0", commands).getUsageMessage();
         assertThat(help).contains("VPN:", "This machine:").doesNotContain("Commands:");
         commands.keySet()
                 .forEach(

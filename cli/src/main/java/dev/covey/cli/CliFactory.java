@@ -1,0 +1,243 @@
+package dev.covey.cli;
+
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.command.AccountCommands;
+import dev.covey.cli.command.AddressCommands;
+import dev.covey.cli.command.BackupCommands;
+import dev.covey.cli.command.CertCommands;
+import dev.covey.cli.command.CloudCommands;
+import dev.covey.cli.command.ClusterCommands;
+import dev.covey.cli.command.CompletionCommand;
+import dev.covey.cli.command.DomainCommands;
+import dev.covey.cli.command.FlavorCommands;
+import dev.covey.cli.command.ImageCommands;
+import dev.covey.cli.command.InboundCommands;
+import dev.covey.cli.command.InstanceCommands;
+import dev.covey.cli.command.KeypairCommands;
+import dev.covey.cli.command.LoadBalancerCommands;
+import dev.covey.cli.command.MailCommands;
+import dev.covey.cli.command.MasterCommands;
+import dev.covey.cli.command.NetworkCommands;
+import dev.covey.cli.command.NodeCommands;
+import dev.covey.cli.command.OperationCommands;
+import dev.covey.cli.command.QuorumCommands;
+import dev.covey.cli.command.RootCommand;
+import dev.covey.cli.command.RouteCommands;
+import dev.covey.cli.command.StandbyCommands;
+import dev.covey.cli.command.UserCommands;
+import dev.covey.cli.command.WebhookCommands;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.ProblemException;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Builds the picocli command tree and maps exceptions to exit codes. */
+public final class CliFactory {
+
+    private static final String COMPLETION = "completion";
+    private static final String CLUSTER = "--cluster";
+    private static final int MAX_MESSAGE = 2000;
+    private static final int MAX_SUGGESTIONS = 3;
+
+    private CliFactory() {}
+
+    /** Returns lazy factories for all commands that call a master, by name. */
+    public static Map<String, Supplier<CommandLine>> commands(InstantSource clock) {
+        Map<String, Supplier<CommandLine>> commands = new LinkedHashMap<>();
+        for (Method method : CommandLine.getCommandMethods(RootCommand.class, null)) {
+            String name = method.getAnnotation(CommandLine.Command.class).name();
+            commands.put(name, () -> new CommandLine(method));
+        }
+        commands.put(
+                "cluster",
+                () ->
+                        new CommandLine(new ClusterCommands(clock))
+                                .addSubcommand(new DomainCommands()));
+        commands.put("address", () -> new CommandLine(new AddressCommands()));
+        commands.put("mail", () -> new CommandLine(new MailCommands()));
+        commands.put("webhook", () -> new CommandLine(new WebhookCommands()));
+        commands.put("node", () -> new CommandLine(new NodeCommands(clock)));
+        commands.put("master", () -> new CommandLine(new MasterCommands(clock)));
+        commands.put("quorum", () -> new CommandLine(new QuorumCommands()));
+        commands.put("standby", () -> new CommandLine(new StandbyCommands()));
+        commands.put("inbound", () -> new CommandLine(new InboundCommands()));
+        commands.put("route", () -> new CommandLine(new RouteCommands()));
+        commands.put("user", () -> new CommandLine(new UserCommands(clock)));
+        commands.put("image", () -> new CommandLine(new ImageCommands(clock)));
+        commands.put("cloud", () -> new CommandLine(new CloudCommands()));
+        commands.put("flavor", () -> new CommandLine(new FlavorCommands()));
+        commands.put("keypair", () -> new CommandLine(new KeypairCommands()));
+        commands.put("network", () -> new CommandLine(new NetworkCommands()));
+        commands.put("loadbalancer", () -> new CommandLine(new LoadBalancerCommands()));
+        commands.put("instance", () -> new CommandLine(new InstanceCommands(clock)));
+        commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
+        commands.put("backup", () -> new CommandLine(new BackupCommands(clock)));
+        commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
+        commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));
+        commands.put("token", () -> new CommandLine(new AccountCommands.Tokens(clock)));
+        commands.put("audit", () -> new CommandLine(new AccountCommands.Audit()));
+        commands.put(COMPLETION, () -> new CommandLine(new CompletionCommand()));
+        return commands;
+    }
+
+    /**
+     * Moves a leading {@code --cluster NAME} to the end, because it is an option of each
+     * subcommand.
+     */
+    public static String[] ordered(String... arguments) {
+        if (arguments.length < 3 || !arguments[0].equals(CLUSTER)) {
+            return arguments;
+        }
+        List<String> words = new ArrayList<>(List.of(arguments));
+        words.addAll(List.of(words.removeFirst(), words.removeFirst()));
+        return words.toArray(String[]::new);
+    }
+
+    /**
+     * Creates the command line for these arguments. To start quickly, it loads only the command
+     * that the first argument names, or all commands if it names none.
+     */
+    public static CommandLine commandLine(
+            String version, Map<String, Supplier<CommandLine>> commands, String... arguments) {
+        CommandLine line = new CommandLine(new RootCommand());
+        line.getCommandSpec().version("covey " + version).mixinStandardHelpOptions(true);
+        String first = arguments.length == 0 ? "" : arguments[0];
+        boolean all = isAboutAll(first) || !(commands.containsKey(first) || isVersion(first));
+        commands.forEach(
+                (name, command) -> {
+                    if (name.equals(first) || all) {
+                        line.addSubcommand(name, command.get());
+                    }
+                });
+        addHelp(line);
+        line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.registerConverter(Path.class, CliFactory::path);
+        line.registerConverter(BigDecimal.class, CliFactory::number);
+        line.setExpandAtFiles(false); // do not treat @name as an argument file
+        line.setParameterExceptionHandler((e, _) -> handleUsageError(e));
+        line.setExecutionExceptionHandler(CliFactory::handleFailure);
+        line.setUsageHelpAutoWidth(true);
+        return line;
+    }
+
+    private static boolean isVersion(String option) {
+        return option.equals("--version") || option.equals("-V");
+    }
+
+    private static boolean isAboutAll(String command) {
+        return command.equals(COMPLETION);
+    }
+
+    private static void addHelp(CommandLine line) {
+        line.getSubcommands()
+                .forEach(
+                        (_, sub) -> {
+                            CommandSpec spec = sub.getCommandSpec();
+                            if (!spec.optionsMap().containsKey("--help") && !spec.helpCommand()) {
+                                spec.addOption(help());
+                            }
+                            addHelp(sub);
+                        });
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, HelpExamples::of);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        line.getHelpSectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandListRenderer::render);
+    }
+
+    private static Path path(String text) {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            throw new TypeConversionException("is not a valid file name");
+        }
+    }
+
+    /** Parses a decimal. Rejects exponents, which could expand a short text to a billion digits. */
+    private static BigDecimal number(String text) {
+        if (!text.matches("-?[0-9]{1,9}(\\.[0-9]{1,9})?")) {
+            throw new TypeConversionException("is not a number");
+        }
+        return new BigDecimal(text);
+    }
+
+    private static int handleUsageError(ParameterException e) {
+        CommandLine line = e.getCommandLine();
+        boolean group = !line.getSubcommands().isEmpty();
+        if (group && e.getClass() == ParameterException.class) {
+            line.usage(line.getErr()); // no subcommand given: list them
+        }
+        String found =
+                e instanceof UnmatchedArgumentException unmatched
+                        ? unexpected(unmatched)
+                        : String.valueOf(e.getMessage()).strip();
+        String name = line.getCommandSpec().qualifiedName();
+        String one = found.replace('\n', ' ').replaceFirst("\\.$", "");
+        return printError(line, "%s. See '%s --help'.".formatted(one, name), ExitCode.USAGE);
+    }
+
+    private static String unexpected(UnmatchedArgumentException e) {
+        String near =
+                e.getSuggestions().stream()
+                        .limit(MAX_SUGGESTIONS)
+                        .collect(Collectors.joining(", "));
+        return "Unexpected argument '%s'%s"
+                .formatted(
+                        String.join(" ", e.getUnmatched()),
+                        near.isEmpty() ? "" : "; did you mean: " + near);
+    }
+
+    /**
+     * Creates the help option. Adding picocli's mixin this late would shift the parameters of
+     * method commands.
+     */
+    private static OptionSpec help() {
+        return OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .type(boolean.class)
+                .description("Show this help.")
+                .build();
+    }
+
+    private static int handleFailure(Exception e, CommandLine line, ParseResult parsed) {
+        if (parsed.isUsageHelpRequested()) {
+            return ExitCode.USAGE.number();
+        }
+        return switch (e) {
+            case CliException exception ->
+                    printError(
+                            line,
+                            String.valueOf(exception.getMessage()).replace('\n', '?'),
+                            exception.exit());
+            case ProblemException problem ->
+                    printError(line, problem.problem().message(), ExitCode.of(problem.problem()));
+            default -> printError(line, "Internal error: " + e, ExitCode.FAILED);
+        };
+    }
+
+    private static int printError(CommandLine line, String message, ExitCode exit) {
+        String safe = CellFormatter.safe(message);
+        boolean longer = safe.length() > MAX_MESSAGE;
+        line.getErr()
+                .println("covey: " + (longer ? safe.substring(0, MAX_MESSAGE) + "…" : safe));
+        line.getErr().flush();
+        return exit.number();
+    }
+}

@@ -1,0 +1,294 @@
+package dev.covey.cli.client;
+
+import dev.covey.cli.client.HttpConnection.Request;
+import dev.covey.cli.client.HttpConnection.Response;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The command line's client for the REST API of one master. Every write carries a request id, so
+ * that it is applied once although it is sent a second time when the connection breaks; a write
+ * without an answer is never taken for one that was not done. For one thread at a time.
+ */
+public final class ApiClient {
+
+    /** The path of all clusters that a master shows. */
+    public static final String CLUSTERS = "/v1/clusters";
+
+    private static final String SELF = CLUSTERS + "/self";
+    private static final int LARGEST = 64 << 20;
+    private static final int LARGEST_PAGE = 5000;
+    private static final int MAX_ITEMS = 1_000_000;
+
+    private final ApiTarget target;
+    private final String cluster;
+
+    /** The TLS connection of the last request; the JDK closes it when this client is collected. */
+    private @Nullable HttpConnection idle;
+
+    /** Creates a client without connecting. */
+    public ApiClient(ApiTarget target) {
+        this(target, SELF);
+    }
+
+    private ApiClient(ApiTarget target, String cluster) {
+        this.target = target;
+        this.cluster = cluster;
+    }
+
+    /**
+     * Returns a client that addresses a linked cluster through the same master, or this client for
+     * null.
+     */
+    public ApiClient forCluster(@Nullable String nameOrId) {
+        return nameOrId == null ? this : new ApiClient(target, cluster(nameOrId));
+    }
+
+    /**
+     * Returns the API path of the cluster with this name or id; fails if the master does not list
+     * it.
+     */
+    public String cluster(String nameOrId) {
+        for (JsonNode each : list(CLUSTERS).path("items")) {
+            String id = each.path("id").asString("");
+            if (id.equals(nameOrId) || each.path("name").asString("").equals(nameOrId)) {
+                return each.path("self").asBoolean(false)
+                        ? SELF
+                        : CLUSTERS + "/" + encodeSegment(each.path("name").asString("")) + "/" + encodeSegment(id);
+            }
+        }
+        throw new CliException(
+                ExitCode.NOT_FOUND,
+                "There is no cluster '%s' here. See 'covey cluster list'."
+                        .formatted(CellFormatter.quoted(nameOrId)));
+    }
+
+    /**
+     * Rewrites a path for the selected cluster. Rejects paths that are not proxied, such as tokens.
+     */
+    private String at(String path) {
+        boolean below = path.matches(SELF + "([/?:].*)?");
+        if (cluster.equals(SELF) || (path.startsWith(CLUSTERS) && !below)) {
+            return path;
+        }
+        if (!below) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "Expected no --cluster with this command: each cluster keeps its own"
+                            + " administrators, tokens and audit log. Use --server to connect to it"
+                            + " directly.");
+        }
+        return cluster + path.substring(SELF.length());
+    }
+
+    /** Sends a GET request. */
+    public ApiReply get(String path) {
+        return call("GET", path, null);
+    }
+
+    /**
+     * Reads a paginated list and merges the pages.
+     *
+     * @param most the number of items to stop at; {@code continue} is set if more remain
+     */
+    public ObjectNode list(String path, int most) {
+        String query =
+                path + (path.contains("?") ? "&" : "?") + "limit=" + Math.min(most, LARGEST_PAGE);
+        ObjectNode whole = Json.readObject(get(query).body());
+        JsonNode page = whole;
+        while (page.path("continue").isString() && whole.path("items").size() < most) {
+            String next = encodeSegment(page.path("continue").asString());
+            page = get(query + "&continue=" + next).json();
+            if (page.path("items").isEmpty()) {
+                break;
+            }
+            page.path("items").forEach(whole.withArray("items")::add);
+            whole.set("continue", page.path("continue"));
+        }
+        if (!whole.path("continue").isString()) {
+            whole.remove("continue");
+        }
+        return whole;
+    }
+
+    /** Reads a whole list, within a bound that no cluster reaches. */
+    public ObjectNode list(String path) {
+        return list(path, MAX_ITEMS);
+    }
+
+    /** Sends a POST request with a JSON body. */
+    public ApiReply post(String path, Object body) {
+        return call("POST", path, body);
+    }
+
+    /** Sends a PUT request with a JSON body. */
+    public ApiReply put(String path, Object body) {
+        return call("PUT", path, body);
+    }
+
+    /** Sends a PUT request with a binary body. */
+    public ApiReply upload(String path, byte[] content) {
+        return call("PUT", path, content);
+    }
+
+    /** Sends a PATCH request with a JSON body. */
+    public ApiReply patch(String path, Object body) {
+        return call("PATCH", path, body);
+    }
+
+    /** Sends a DELETE request. */
+    public ApiReply delete(String path) {
+        return call("DELETE", path, null);
+    }
+
+    /** Percent-encodes one path segment. */
+    public static String encodeSegment(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private ApiReply call(String method, String path, @Nullable Object body) {
+        Request request = request(method, path, body, "application/json");
+        int sent = 0;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                HttpConnection connection = connection();
+                sent++;
+                return exchange(connection, request);
+            } catch (IOException e) {
+                if (attempt > 1 || sent == 0 || e instanceof SocketTimeoutException) {
+                    throw unreachable(sent > 0 && !method.equals("GET"), e);
+                }
+            }
+        }
+    }
+
+    private HttpConnection connection() throws IOException {
+        HttpConnection kept = idle;
+        idle = null;
+        if (kept != null) {
+            if (!kept.isStale()) {
+                return kept;
+            }
+            kept.close();
+        }
+        return new HttpConnection(target);
+    }
+
+    private ApiReply exchange(HttpConnection connection, Request request) throws IOException {
+        try {
+            Response response = connection.send(request);
+            byte[] content = response.body().readNBytes(LARGEST);
+            if (connection.usesTls() && content.length < LARGEST) {
+                idle = connection;
+            }
+            if (response.status() >= 400) {
+                throw refusal(response.status(), content);
+            }
+            return new ApiReply(response.status(), content, response.staleSeconds());
+        } finally {
+            if (idle == null) {
+                connection.close();
+            }
+        }
+    }
+
+    /** Returns a copy of this client for use by another thread. */
+    public ApiClient copy() {
+        return new ApiClient(target, cluster);
+    }
+
+    /** Opens a stream of events; the caller closes it. */
+    public InputStream events(String path) {
+        return events("GET", path, null);
+    }
+
+    /** Sends a POST request that returns an event stream; the caller closes it. */
+    public InputStream events(String path, Object body) {
+        return events("POST", path, body);
+    }
+
+    private InputStream events(String method, String path, @Nullable Object body) {
+        Request request = request(method, path, body, "text/event-stream");
+        boolean mayBeDone = false;
+        try {
+            HttpConnection connection = new HttpConnection(target);
+            mayBeDone = body != null;
+            try {
+                return successful(connection.send(request)).body();
+            } catch (IOException | CliException e) {
+                connection.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw unreachable(mayBeDone, e);
+        }
+    }
+
+    private Request request(String method, String path, @Nullable Object body, String accept) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Host", target.host() + ":" + target.port());
+        headers.put("Accept", accept);
+        if (!target.token().isEmpty()) {
+            headers.put("Authorization", "Bearer " + target.token());
+        }
+        if (!method.equals("GET")) {
+            headers.put("Request-Id", UUID.randomUUID().toString());
+        }
+        byte[] content = new byte[0];
+        if (body instanceof byte[] bytes) {
+            headers.put("Content-Type", "application/octet-stream");
+            content = bytes;
+        } else if (body != null) {
+            headers.put("Content-Type", "application/json");
+            content = Json.bytes(body);
+        }
+        // Parsing keeps spaces and line breaks out of the request line.
+        return new Request(method, URI.create(at(path)).toASCIIString(), headers, content);
+    }
+
+    private static Response successful(Response response) throws IOException {
+        if (response.status() >= 400) {
+            throw refusal(response.status(), response.body().readNBytes(LARGEST));
+        }
+        return response;
+    }
+
+    private static CliException refusal(int status, byte[] content) {
+        ExitCode exit = ExitCode.ofStatus(status);
+        try {
+            JsonNode problem = Json.readTree(content);
+            String detail = problem.path("detail").asString("");
+            String text = detail.isEmpty() ? problem.path("title").asString("") : detail;
+            return new CliException(exit, text, Optional.of(problem));
+        } catch (ProblemException e) {
+            return new CliException(exit, "The server answered with HTTP status " + status + ".");
+        }
+    }
+
+    private CliException unreachable(boolean mayBeDone, IOException e) {
+        if (mayBeDone) {
+            return new CliException(
+                    ExitCode.UNKNOWN,
+                    "Expected %s to answer, but the connection closed: %s. The change may have been applied: check the resource or 'covey operations' before you retry."
+                            .formatted(target.server(), e.getMessage()));
+        }
+        return new CliException(
+                ExitCode.UNAVAILABLE,
+                "Expected to reach %s, but it failed: %s. Check the address and that the master is running."
+                        .formatted(target.server(), e.getMessage()));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.output.CellFormatter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Parses a partial command line and finds completion candidates. */
+final class CompletionParser {
+
+    private static final int MOST = 200;
+
+    /** The API collection that supplies names for each parameter label. */
+    private static final Map<String, String> NAMES =
+            Map.ofEntries(
+                    Map.entry("CLUSTER", ApiClient.CLUSTERS),
+                    Map.entry("NODE", ApiRequests.of("nodes")),
+                    Map.entry("INBOUND", ApiRequests.of("inbounds")),
+                    Map.entry("ROUTE", ApiRequests.of("routes")),
+                    Map.entry("IMAGE", ApiRequests.of("images")),
+                    Map.entry("CLOUD", ApiRequests.of("clouds")),
+                    Map.entry("FLAVOR", ApiRequests.of("flavors")),
+                    Map.entry("KEYPAIR", ApiRequests.of("keypairs")),
+                    Map.entry("NETWORK", ApiRequests.of("networks")),
+                    Map.entry("INSTANCE", ApiRequests.of("instances")),
+                    Map.entry("USER", ApiRequests.of("users")),
+                    Map.entry("OPERATION", ApiRequests.of("operations")),
+                    Map.entry("ADMIN", "/v1/admins"),
+                    Map.entry("TOKEN", "/v1/tokens"));
+
+    private final String last;
+    private final Map<String, String> values = new HashMap<>();
+    private CommandSpec command;
+    private Optional<OptionSpec> open = Optional.empty();
+    private int positionals;
+
+    CompletionParser(CommandSpec root, List<String> words) {
+        command = root;
+        last = words.getLast();
+        words.subList(0, words.size() - 1).forEach(this::read);
+    }
+
+    private void read(String word) {
+        if (open.isPresent()) {
+            values.put(open.get().longestName(), word);
+            open = Optional.empty();
+        } else if (word.startsWith("-")) {
+            String[] parts = word.split("=", 2);
+            Optional<OptionSpec> option = Optional.ofNullable(command.findOption(parts[0]));
+            if (parts.length == 2) {
+                values.put(parts[0], parts[1]);
+            } else {
+                open = option.filter(o -> o.arity().max() > 0);
+            }
+        } else if (command.subcommands().containsKey(word)) {
+            command = command.subcommands().get(word).getCommandSpec();
+        } else {
+            positionals++;
+        }
+    }
+
+    /** The unfinished word. */
+    String last() {
+        return last;
+    }
+
+    /** Returns the candidates for the last word; the caller filters them by prefix. */
+    List<String> candidates() {
+        if (open.isPresent()) {
+            return of(open.get());
+        }
+        if (last.startsWith("-")) {
+            return command.options().stream()
+                    .filter(o -> !o.hidden())
+                    .flatMap(o -> Stream.of(o.names()))
+                    .filter(name -> name.startsWith("--"))
+                    .sorted()
+                    .toList();
+        }
+        List<String> found = new ArrayList<>(positionals == 0 ? commands() : List.of());
+        command.positionalParameters().stream()
+                .filter(p -> p.index().contains(positionals))
+                .findFirst()
+                .ifPresent(p -> found.addAll(of(p)));
+        return found;
+    }
+
+    private List<String> commands() {
+        return command.subcommands().entrySet().stream()
+                .filter(e -> !e.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private List<String> of(ArgSpec place) {
+        String label = place.paramLabel();
+        if (place.type().isEnum()) {
+            return Stream.of(place.type().getEnumConstants())
+                    .map(word -> word.toString().toLowerCase(Locale.ROOT))
+                    .toList();
+        }
+        return switch (label) {
+            case "ROLE" ->
+                    List.of(
+                            "admin",
+                            "viewer",
+                            "worker",
+                            "master",
+                            "master,worker",
+                            "witness",
+                            "observer");
+            case "SHELL" -> List.of("bash", "zsh", "fish");
+            default -> NAMES.containsKey(label) ? names(NAMES.get(label)) : List.of();
+        };
+    }
+
+    /** Fetches resource names. Ignores errors, because completion must stay silent. */
+    private List<String> names(String path) {
+        try {
+            ApiTarget.Overrides overrides =
+                    new ApiTarget.Overrides(
+                            values.getOrDefault("--server", System.getenv("COVEY_SERVER")),
+                            values.getOrDefault("--token", System.getenv("COVEY_TOKEN")),
+                            Path.of(directory()));
+            ApiClient client =
+                    new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
+                            .forCluster(values.get("--cluster"));
+            List<String> names = new ArrayList<>();
+            client.list(path + ApiRequests.query("q", last), MOST)
+                    .path("items")
+                    .forEach(item -> names.add(CellFormatter.text(item.path("name"))));
+            return names;
+        } catch (CliException e) {
+            return List.of();
+        }
+    }
+
+    private String directory() {
+        String told = System.getenv("COVEY_DATA_DIR");
+        return values.getOrDefault("--data-dir", told == null ? GlobalOptions.DATA_DIR : told);
+    }
+}

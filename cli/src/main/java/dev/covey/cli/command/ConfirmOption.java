@@ -1,0 +1,37 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.CliException;
+import java.io.Console;
+import picocli.CommandLine.Option;
+
+/**
+ * Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}.
+ */
+final class ConfirmOption {
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation.")
+    boolean yes;
+
+    /** Asks for confirmation and throws unless the user agrees. */
+    void ask(String what) {
+        if (yes) {
+            return;
+        }
+        Console console =
+                UserTerminal.find()
+                        .orElseThrow(
+                                () ->
+                                        new CliException(
+                                                ExitCode.USAGE,
+                                                "Expected --yes, because this cannot be undone: "
+                                                        + what
+                                                        + "."));
+        String answer = console.readLine("%s? [y/N] ", what);
+        if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
+            throw new CliException(ExitCode.FAILED, "Nothing was done.");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.covey.cli.command;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The launch options that instances and elastic clusters share, such as network and keypair. */
+final class LaunchOptions {
+
+    @Option(
+            names = "--network",
+            paramLabel = "NETWORK",
+            description =
+                    "Network to attach to. In a cloud, it overrides the cloud's default network.")
+    @Nullable String network;
+
+    @Option(
+            names = "--keypair",
+            paramLabel = "KEYPAIR",
+            description = "Keypair that can log in as root.")
+    @Nullable String keypair;
+
+    @Option(
+            names = "--user-data",
+            paramLabel = "FILE",
+            description =
+                    "User data: a start-up script if it begins with #!, otherwise cloud-init"
+                            + " configuration.")
+    @Nullable Path userData;
+
+    @Option(
+            names = "--cap-add",
+            paramLabel = "CAPABILITY",
+            split = ",",
+            description = "Grants MKNOD or NET_RAW, which are dropped by default; '' for neither.")
+    @Nullable List<String> capabilities;
+
+    @Option(
+            names = "--max-processes",
+            paramLabel = "N",
+            description = "The limit on its processes and threads (2048).")
+    @Nullable Integer maxProcesses;
+
+    private @Nullable List<String> capabilities() {
+        return capabilities == null
+                ? null
+                : capabilities.stream().filter(name -> !name.isBlank()).toList();
+    }
+
+    /** Returns these options as API fields. */
+    ObjectNode body() {
+        return ApiRequests.body(
+                "backendNetwork",
+                network,
+                "keypair",
+                keypair,
+                "capabilities",
+                capabilities(),
+                "maxProcesses",
+                maxProcesses,
+                "userData",
+                userData == null ? null : TextFile.read(userData));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+
+/** Prints an operation's stages and log until it finishes. */
+final class OperationFollower {
+
+    @Mixin WaitOptions patience = new WaitOptions();
+
+    private final Set<String> begun = new HashSet<>();
+    private List<String> logged = List.of();
+
+    /** Follows an operation unless {@code --no-wait} is set; throws if it does not succeed. */
+    void await(GlobalOptions globalOptions, JsonNode operation, InstantSource clock) {
+        OutputPrinter output = globalOptions.output();
+        String id = operation.path("id").asString();
+        if (!patience.wait) {
+            output.done(operation, "Operation " + id + " has started.");
+            return;
+        }
+        logged = lines(operation.path("status"));
+        JsonNode last = follow(globalOptions, id, clock);
+        if (output.isMachineReadable()) {
+            output.document(last);
+        }
+        JsonNode status = last.path("status");
+        String state = CellFormatter.text(status.path("state"));
+        if (!state.equals("Succeeded")) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "%s: %s To try again, run 'covey operation retry %s'."
+                            .formatted(state, CellFormatter.text(status.path("result")), id));
+        }
+    }
+
+    private JsonNode follow(GlobalOptions globalOptions, String id, InstantSource clock) {
+        return patience.awaitFirst(
+                globalOptions,
+                clock,
+                "operations",
+                item -> item.path("id").asString("").equals(id) && ended(globalOptions.output(), item),
+                "The operation is still running after %s. See 'covey operation show %s'."
+                        .formatted(patience.timeout, id));
+    }
+
+    private boolean ended(OutputPrinter output, JsonNode operation) {
+        JsonNode status = operation.path("status");
+        if (status.path("attempt").asInt(0) < operation.path("attempt").asInt(0)) {
+            return false; // status of the previous attempt
+        }
+        for (JsonNode stage : status.path("stages")) {
+            String name = CellFormatter.text(stage.path("name"));
+            if (!stage.path("state").asString("").equals("Pending") && begun.add(name)) {
+                output.note(name);
+            }
+        }
+        log(output, status);
+        return switch (status.path("state").asString("")) {
+            case "Succeeded", "Failed", "Cancelled" -> true;
+            default -> false;
+        };
+    }
+
+    /** Prints new log lines, except the result, which is printed at the end. */
+    private void log(OutputPrinter output, JsonNode status) {
+        String result = CellFormatter.text(status.path("result"));
+        List<String> log = lines(status);
+        for (String line : log.subList(known(log), log.size())) {
+            if (!line.equals(result)) {
+                output.note("  " + line);
+            }
+        }
+        logged = log;
+    }
+
+    /**
+     * Returns how many leading lines were already printed. Masters keep only the tail of the log.
+     */
+    private int known(List<String> log) {
+        int many = Math.min(logged.size(), log.size());
+        while (!logged.subList(logged.size() - many, logged.size()).equals(log.subList(0, many))) {
+            many--;
+        }
+        return many;
+    }
+
+    private static List<String> lines(JsonNode status) {
+        return status.path("log").valueStream().map(CellFormatter::text).toList();
+    }
+}

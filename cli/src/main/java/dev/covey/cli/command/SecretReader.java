@@ -1,0 +1,41 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.CliException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Reads passwords and keys from streams, because command arguments are visible to all local users.
+ */
+final class SecretReader {
+
+    private static final int LONGEST = 64 * 1024;
+
+    private SecretReader() {}
+
+    /** Reads a password from standard input; fails if it is empty. */
+    static String fromInput() {
+        try {
+            String password = text(System.in);
+            if (!password.isEmpty()) {
+                return password;
+            }
+        } catch (IOException e) {
+            // treated as empty input
+        }
+        throw new CliException(
+                ExitCode.USAGE, "Expected a password on standard input, but there is none.");
+    }
+
+    /** Reads a whole stream and strips trailing whitespace. */
+    static String text(InputStream in) throws IOException {
+        byte[] content = in.readNBytes(LONGEST + 1);
+        if (content.length > LONGEST) {
+            throw new CliException(
+                    ExitCode.USAGE, "Expected a secret of at most 64 KiB, but there is more.");
+        }
+        return new String(content, StandardCharsets.UTF_8).stripTrailing();
+    }
+}
