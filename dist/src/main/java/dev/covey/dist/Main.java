@@ -4,8 +4,8 @@ import dev.covey.cli.CliFactory;
 import dev.covey.cli.command.RootCommand;
 import dev.covey.dist.command.NodeCommandLine;
 import dev.covey.dist.doctor.LocalStatus;
-import dev.covey.dist.program.Logging;
-import dev.covey.dist.program.Version;
+import dev.covey.dist.program.LoggingSetup;
+import dev.covey.dist.program.BuildVersion;
 import dev.covey.runtime.time.Clock;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -22,7 +22,7 @@ public final class Main {
     public static void main(String[] arguments) {
         // A service logs at INFO; interactive commands log only problems.
         if (Arrays.asList(arguments).contains("server")) {
-            System.setProperty(Logging.LEVEL, "INFO");
+            System.setProperty(LoggingSetup.LEVEL, "INFO");
         }
         boolean training = arguments.length == 0 && System.getenv("COVEY_TRAIN") != null;
         int exit = training ? train() : run(arguments);
@@ -36,7 +36,7 @@ public final class Main {
         var commands = CliFactory.commands(Clock.system());
         NodeCommandLine.addTo(commands);
         String[] words = CliFactory.ordered(arguments);
-        CommandLine line = CliFactory.commandLine(Version.text(), commands, words);
+        CommandLine line = CliFactory.commandLine(BuildVersion.text(), commands, words);
         line.<RootCommand>getCommand().statusFrom(new LocalStatus(Clock.system()));
         return line.execute(words);
     }

@@ -1,7 +1,7 @@
 package dev.covey.bench;
 
 import dev.covey.cli.client.CliException;
-import dev.covey.dist.lab.Shell;
+import dev.covey.dist.lab.ShellRunner;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,14 +18,14 @@ final class FailoverBench {
 
     private static final int WRITES_AROUND = 30;
 
-    private final Findings findings;
+    private final BenchReport report;
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong longestNanos = new AtomicLong();
     private volatile long writtenAt = System.nanoTime();
 
-    FailoverBench(Findings findings) {
-        this.findings = findings;
+    FailoverBench(BenchReport report) {
+        this.report = report;
     }
 
     void run() throws IOException {
@@ -56,8 +56,8 @@ final class FailoverBench {
                     masters,
                     "freeze",
                     5000,
-                    () -> Shell.must("kill", "-STOP", "" + masters.java(0).pid()),
-                    () -> Shell.must("kill", "-CONT", "" + masters.java(0).pid()));
+                    () -> ShellRunner.must("kill", "-STOP", "" + masters.java(0).pid()),
+                    () -> ShellRunner.must("kill", "-CONT", "" + masters.java(0).pid()));
         }
     }
 
@@ -77,7 +77,7 @@ final class FailoverBench {
             ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair) {
         List<Double> pauses = new ArrayList<>();
         long errors = 0;
-        for (int i = 0; i < findings.times(3, 7); i++) {
+        for (int i = 0; i < report.times(3, 7); i++) {
             masters.settle();
             awaitWrites();
             longestNanos.set(0);
@@ -89,18 +89,18 @@ final class FailoverBench {
             pauses.add(longestNanos.get() / 1e6);
             errors += failed.get();
         }
-        findings.tell(Figure.free(name + "/pause", Findings.middle(pauses), "ms"));
-        findings.tell(
-                Figure.alone(
+        report.tell(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
+        report.tell(
+                BenchResult.alone(
                         name + "/worst-pause",
                         Collections.max(pauses),
                         "ms",
-                        Aim.atMost(aimMillis)));
-        findings.tell(Figure.free(name + "/errors", (double) errors, ""));
+                        BenchTarget.atMost(aimMillis)));
+        report.tell(BenchResult.free(name + "/errors", (double) errors, ""));
     }
 
     private void awaitWrites() {
         long before = written.get();
-        Town.until(() -> written.get() > before + WRITES_AROUND);
+        TwoNetworkLab.until(() -> written.get() > before + WRITES_AROUND);
     }
 }

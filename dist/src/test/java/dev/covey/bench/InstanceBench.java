@@ -1,71 +1,71 @@
 package dev.covey.bench;
 
-import dev.covey.dist.acceptance.Beats;
-import dev.covey.dist.acceptance.Podman;
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.acceptance.HeartbeatInstance;
+import dev.covey.dist.acceptance.PodmanSetup;
+import dev.covey.dist.lab.LabHost;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Measures how long a singleton is away when its worker loses its power. */
 final class InstanceBench {
 
-    private static final int MOST_SECONDS = 15;
+    private static final int MAX_SECONDS = 15;
 
-    private final Findings findings;
+    private final BenchReport report;
 
-    InstanceBench(Findings findings) {
-        this.findings = findings;
+    InstanceBench(BenchReport report) {
+        this.report = report;
     }
 
     void run() {
-        try (Town town = new Town()) {
-            Host master = town.host("master", 1);
-            Town.start(master, "create bench --no-worker");
-            Podman.image(master, "/root/web.tar");
-            Town.covey(master, "image import web /root/web.tar");
-            Town.covey(master, "flavor create small --memory 64MiB");
-            List<Host> workers = new ArrayList<>();
-            for (int i = 0; i <= findings.times(1, 3); i++) {
-                workers.add(worker(town, master, i));
+        try (TwoNetworkLab lab = new TwoNetworkLab()) {
+            LabHost master = lab.host("master", 1);
+            TwoNetworkLab.start(master, "create bench --no-worker");
+            PodmanSetup.image(master, "/root/web.tar");
+            TwoNetworkLab.covey(master, "image import web /root/web.tar");
+            TwoNetworkLab.covey(master, "flavor create small --memory 64MiB");
+            List<LabHost> workers = new ArrayList<>();
+            for (int i = 0; i <= report.times(1, 3); i++) {
+                workers.add(worker(lab, master, i));
             }
-            Town.covey(master, "instance create db --class singleton" + Beats.RUN);
+            TwoNetworkLab.covey(master, "instance create db --class singleton" + HeartbeatInstance.RUN);
             List<Double> seconds = new ArrayList<>();
             while (workers.size() > 1) {
                 seconds.add(away(master, workers));
             }
-            findings.tell(
-                    Figure.alone(
+            report.tell(
+                    BenchResult.alone(
                             "failover/instance",
-                            Findings.middle(seconds),
+                            BenchReport.middle(seconds),
                             "s",
-                            Aim.atMost(MOST_SECONDS)));
+                            BenchTarget.atMost(MAX_SECONDS)));
         }
     }
 
-    private static Host worker(Town town, Host master, int number) {
-        Host host = town.host("worker" + number, 10 + number);
-        Podman.prepare(host);
-        String string = Town.covey(master, "join-info --role worker");
-        Town.start(host, "join --node-name " + host.name() + " " + string);
+    private static LabHost worker(TwoNetworkLab lab, LabHost master, int number) {
+        LabHost host = lab.host("worker" + number, 10 + number);
+        PodmanSetup.prepare(host);
+        String string = TwoNetworkLab.covey(master, "join-info --role worker");
+        TwoNetworkLab.start(host, "join --node-name " + host.name() + " " + string);
         return host;
     }
 
     /** The worker that has it goes for good. */
-    private static double away(Host master, List<Host> workers) {
+    private static double away(LabHost master, List<LabHost> workers) {
         String place = place(master);
-        Host lost = workers.stream().filter(w -> w.name().equals(place)).findFirst().orElseThrow();
-        Town.until(() -> !Beats.of(lost).isEmpty());
+        LabHost lost = workers.stream().filter(w -> w.name().equals(place)).findFirst().orElseThrow();
+        TwoNetworkLab.until(() -> !HeartbeatInstance.of(lost).isEmpty());
         workers.remove(lost);
-        double since = Beats.now(lost);
+        double since = HeartbeatInstance.now(lost);
         lost.powerOff();
-        Town.until(() -> !place(master).equals(place));
+        TwoNetworkLab.until(() -> !place(master).equals(place));
         String next = place(master);
-        Host host = workers.stream().filter(w -> w.name().equals(next)).findFirst().orElseThrow();
-        Town.until(() -> !Beats.of(host).isEmpty());
-        return Beats.of(host).getFirst() - since;
+        LabHost host = workers.stream().filter(w -> w.name().equals(next)).findFirst().orElseThrow();
+        TwoNetworkLab.until(() -> !HeartbeatInstance.of(host).isEmpty());
+        return HeartbeatInstance.of(host).getFirst() - since;
     }
 
-    private static String place(Host master) {
-        return Town.document(master, "instance show db").at("/status/nodeName").asString("");
+    private static String place(LabHost master) {
+        return TwoNetworkLab.document(master, "instance show db").at("/status/nodeName").asString("");
     }
 }

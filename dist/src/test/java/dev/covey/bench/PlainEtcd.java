@@ -1,6 +1,6 @@
 package dev.covey.bench;
 
-import dev.covey.dist.lab.Shell;
+import dev.covey.dist.lab.ShellRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ final class PlainEtcd implements AutoCloseable {
     private static final Pattern RATE = Pattern.compile("Requests/sec:\\s*([0-9.]+)");
 
     private final List<Process> members = new ArrayList<>();
-    private final int base = Program.freeBase();
+    private final int base = BenchInstallation.freeBase();
 
     PlainEtcd(Path directory, int size) throws IOException {
         String cluster =
@@ -40,7 +40,7 @@ final class PlainEtcd implements AutoCloseable {
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start());
         }
-        Town.until(() -> Shell.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
+        TwoNetworkLab.until(() -> ShellRunner.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
     }
 
     static boolean isInstalled() {
@@ -75,7 +75,7 @@ final class PlainEtcd implements AutoCloseable {
                         "--total=" + total,
                         "--val-size=256",
                         "--key-space-size=64");
-        String report = Shell.run(Duration.ofMinutes(10), command).orThrow(command);
+        String report = ShellRunner.run(Duration.ofMinutes(10), command).orThrow(command);
         return Double.parseDouble(
                 RATE.matcher(report).results().findFirst().orElseThrow().group(1));
     }
@@ -83,7 +83,7 @@ final class PlainEtcd implements AutoCloseable {
     private String leaderUrl() {
         List<String> command = new ArrayList<>(healthCommand().subList(0, 3));
         command.addAll(List.of("status", "--cluster"));
-        return Shell.run(Duration.ofMinutes(1), command)
+        return ShellRunner.run(Duration.ofMinutes(1), command)
                 .orThrow(command)
                 .lines()
                 .filter(line -> line.contains(", true, false, "))

@@ -19,19 +19,19 @@ final class SchedulerBench {
     private static final int INSTANCES = 10_000;
     private static final long GIBIBYTE = 1L << 30;
     private static final double MILLION = 1e6;
-    private static final double MOST_FOR_ALL = 1_000;
-    private static final double MOST_FOR_ONE = 1;
+    private static final double MAX_FOR_ALL = 1_000;
+    private static final double MAX_FOR_ONE = 1;
 
-    private final Findings findings;
+    private final BenchReport report;
 
-    SchedulerBench(Findings findings) {
-        this.findings = findings;
+    SchedulerBench(BenchReport report) {
+        this.report = report;
     }
 
     void run() {
         List<Double> all = new ArrayList<>();
         List<Double> more = new ArrayList<>();
-        for (int i = 0; i < findings.times(5, 25); i++) {
+        for (int i = 0; i < report.times(5, 25); i++) {
             Scheduler scheduler = new Scheduler(hosts());
             long begun = System.nanoTime();
             for (int each = 0; each < INSTANCES; each++) {
@@ -42,12 +42,12 @@ final class SchedulerBench {
             place(scheduler, INSTANCES);
             more.add((System.nanoTime() - begun) / MILLION);
         }
-        tell("schedule/10000", all, MOST_FOR_ALL);
-        tell("schedule/one-more", more, MOST_FOR_ONE);
+        tell("schedule/10000", all, MAX_FOR_ALL);
+        tell("schedule/one-more", more, MAX_FOR_ONE);
     }
 
     private void tell(String name, List<Double> millis, double most) {
-        findings.tell(Figure.alone(name, Findings.middle(millis), "ms", Aim.atMost(most)));
+        report.tell(BenchResult.alone(name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
     }
 
     private static List<CandidateNode> hosts() {

@@ -17,57 +17,57 @@ final class StartBench {
     private static final double MIB = 1 << 20;
     private static final long SETTLED_MILLIS = 10_000;
 
-    private final Findings findings;
+    private final BenchReport report;
 
-    StartBench(Findings findings) {
-        this.findings = findings;
+    StartBench(BenchReport report) {
+        this.report = report;
     }
 
     void run() throws IOException {
-        Path directory = Directories.make();
+        Path directory = TempDirectories.make();
         try {
             Path built = Files.createDirectory(directory.resolve("built"));
             Path installed = Files.createDirectory(directory.resolve("installed"));
             measure(
-                    Program.copy(built).founded(built.resolve("data")),
-                    Program.copy(installed).warmed().founded(installed.resolve("data")));
+                    BenchInstallation.copy(built).founded(built.resolve("data")),
+                    BenchInstallation.copy(installed).warmed().founded(installed.resolve("data")));
         } finally {
-            Directories.delete(directory);
+            TempDirectories.delete(directory);
         }
     }
 
     /** In turns, so that what disturbs one disturbs both. */
-    private void measure(Program.Home built, Program.Home installed) throws IOException {
+    private void measure(BenchInstallation.Home built, BenchInstallation.Home installed) throws IOException {
         List<Double> builtMillis = new ArrayList<>();
         List<Double> installedMillis = new ArrayList<>();
-        for (int i = 0; i < findings.times(3, 9); i++) {
+        for (int i = 0; i < report.times(3, 9); i++) {
             builtMillis.add(start(built));
             installedMillis.add(start(installed));
         }
-        tell("ready/built", Findings.middle(builtMillis), "ms", Aim.atMost(3000));
-        tell("ready/installed", Findings.middle(installedMillis), "ms", Aim.atMost(1500));
+        tell("ready/built", BenchReport.middle(builtMillis), "ms", BenchTarget.atMost(3000));
+        tell("ready/installed", BenchReport.middle(installedMillis), "ms", BenchTarget.atMost(1500));
         running(built, "built", List.of(System.getProperty("covey.root") + "/covey"));
-        running(installed, "installed", installed.program().command());
+        running(installed, "installed", installed.installation().command());
     }
 
-    private static double start(Program.Home home) {
-        try (Program.Node node = home.up()) {
+    private static double start(BenchInstallation.Home home) {
+        try (BenchInstallation.Node node = home.up()) {
             return node.readyMillis();
         }
     }
 
-    private void running(Program.Home home, String how, List<String> launcher) throws IOException {
-        try (Program.Node server = home.up();
-                Program.Node worker = home.worker()) {
+    private void running(BenchInstallation.Home home, String how, List<String> launcher) throws IOException {
+        try (BenchInstallation.Node server = home.up();
+                BenchInstallation.Node worker = home.worker()) {
             TaskRunner.pause(Duration.ofMillis(SETTLED_MILLIS));
-            tell("memory/server/" + how, server.memory() / MIB, "MiB", Aim.atMost(220));
-            findings.tell(Figure.free("memory/all/" + how, server.memoryOfAll() / MIB, "MiB"));
-            tell("memory/worker/" + how, worker.memory() / MIB, "MiB", Aim.atMost(80));
-            new StatusBench(findings).run(how, launcher, home.data());
+            tell("memory/server/" + how, server.memory() / MIB, "MiB", BenchTarget.atMost(220));
+            report.tell(BenchResult.free("memory/all/" + how, server.memoryOfAll() / MIB, "MiB"));
+            tell("memory/worker/" + how, worker.memory() / MIB, "MiB", BenchTarget.atMost(80));
+            new StatusBench(report).run(how, launcher, home.data());
         }
     }
 
-    private void tell(String name, double value, String unit, Aim aim) {
-        findings.tell(Figure.alone(name, value, unit, aim));
+    private void tell(String name, double value, String unit, BenchTarget target) {
+        report.tell(BenchResult.alone(name, value, unit, target));
     }
 }

@@ -17,14 +17,14 @@ final class StatusBench {
     private static final String TIMED =
             "LC_NUMERIC=C TIMEFORMAT='%R %U %S'; time \"$@\" >/dev/null 2>&1";
 
-    private final Findings findings;
+    private final BenchReport report;
     private final List<Cost> ours = new ArrayList<>();
     private final List<Cost> theirs = new ArrayList<>();
 
     private record Cost(double wallMillis, double cpuMillis) {}
 
-    StatusBench(Findings findings) {
-        this.findings = findings;
+    StatusBench(BenchReport report) {
+        this.report = report;
     }
 
     /** Asks the master that runs from the data directory, and reports the medians. Call once. */
@@ -33,7 +33,7 @@ final class StatusBench {
         status.addAll(List.of("status", "--data-dir", data.toString()));
         Path directory = Files.createDirectory(data.resolveSibling("etcd"));
         try (PlainEtcd etcd = PlainEtcd.isInstalled() ? new PlainEtcd(directory, 1) : null) {
-            for (int i = 0; i < findings.times(9, 31); i++) {
+            for (int i = 0; i < report.times(9, 31); i++) {
                 ours.add(measure(status));
                 if (etcd != null) {
                     theirs.add(measure(etcd.healthCommand()));
@@ -46,8 +46,8 @@ final class StatusBench {
 
     private void report(String name, ToDoubleFunction<Cost> part, int aimMillis) {
         double our = median(ours, part).orElseThrow();
-        Optional<Aim> aim = Optional.of(Aim.atMost(aimMillis));
-        findings.tell(new Figure(name, our, median(theirs, part), "ms", aim));
+        Optional<BenchTarget> aim = Optional.of(BenchTarget.atMost(aimMillis));
+        report.tell(new BenchResult(name, our, median(theirs, part), "ms", aim));
     }
 
     private static OptionalDouble median(List<Cost> costs, ToDoubleFunction<Cost> part) {

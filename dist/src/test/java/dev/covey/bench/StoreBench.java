@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * Changes per second through the REST API of three masters, in turns with plain transactions on
  * three etcd members. There is no warm-up: the first pass is what a new cluster does.
  */
-record StoreBench(Findings findings) {
+record StoreBench(BenchReport report) {
 
     void run() throws IOException {
         try (ThreeMasters masters = new ThreeMasters();
@@ -22,7 +22,7 @@ record StoreBench(Findings findings) {
                         PlainEtcd.isInstalled() ? new PlainEtcd(masters.directory, 3) : null) {
             List<Runnable> writers =
                     IntStream.range(0, 64).mapToObj(i -> masters.writer(0, "user" + i)).toList();
-            for (int pass = 1; pass <= findings.times(2, 4); pass++) {
+            for (int pass = 1; pass <= report.times(2, 4); pass++) {
                 for (int clients : List.of(1, 16, 64)) {
                     double ours = rate(writers.subList(0, clients));
                     OptionalDouble theirs =
@@ -31,8 +31,8 @@ record StoreBench(Findings findings) {
                                     : OptionalDouble.of(
                                             etcd.transactionsPerSecond(
                                                     clients, clients == 1 ? 2_000 : 10_000));
-                    findings.tell(
-                            new Figure(
+                    report.tell(
+                            new BenchResult(
                                     "put/3n/%dc/pass%d".formatted(clients, pass),
                                     ours,
                                     theirs,
@@ -45,7 +45,7 @@ record StoreBench(Findings findings) {
 
     private double rate(List<Runnable> writers) {
         long began = System.nanoTime();
-        long end = began + Duration.ofSeconds(findings.times(5, 12)).toNanos();
+        long end = began + Duration.ofSeconds(report.times(5, 12)).toNanos();
         AtomicLong done = new AtomicLong();
         try (TaskRunner tasks = new TaskRunner("clients")) {
             writers.stream()

@@ -15,50 +15,50 @@ final class SubscriptionBench {
     private static final Path WRK = Path.of("/usr/bin/wrk");
     private static final int SAMPLE = 500;
 
-    private final Findings findings;
+    private final BenchReport report;
 
-    SubscriptionBench(Findings findings) {
-        this.findings = findings;
+    SubscriptionBench(BenchReport report) {
+        this.report = report;
     }
 
     void run() throws IOException {
         if (!Files.isExecutable(WRK)) {
-            findings.say("wrk is not on this machine (package wrk): subscriptions are left out.");
+            report.say("wrk is not on this machine (package wrk): subscriptions are left out.");
             return;
         }
-        Path directory = Directories.make();
+        Path directory = TempDirectories.make();
         try {
-            Program.Home home = Program.copy(directory).founded(directory.resolve("data"));
-            try (Program.Node node = home.up()) {
-                measure(directory, new Accounts(home.data()), node);
+            BenchInstallation.Home home = BenchInstallation.copy(directory).founded(directory.resolve("data"));
+            try (BenchInstallation.Node node = home.up()) {
+                measure(directory, new BenchUsers(home.data()), node);
             }
         } finally {
-            Directories.delete(directory);
+            TempDirectories.delete(directory);
         }
     }
 
-    private void measure(Path directory, Accounts accounts, Program.Node node) throws IOException {
-        int users = findings.times(10_000, 100_000);
-        double seconds = accounts.make(users);
+    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node) throws IOException {
+        int users = report.times(10_000, 100_000);
+        double seconds = benchUsers.make(users);
         String size = "/" + users / 1000 + "k";
-        findings.tell(Figure.free("users-made" + size, users / seconds, "1/s"));
+        report.tell(BenchResult.free("users-made" + size, users / seconds, "1/s"));
         Path script = directory.resolve("wrk.lua");
-        Files.writeString(script, script(accounts.paths(SAMPLE)));
-        wrk(accounts.server(), script, 10); // compiles what runs often
+        Files.writeString(script, script(benchUsers.paths(SAMPLE)));
+        wrk(benchUsers.server(), script, 10); // compiles what runs often
         List<Double> rates = new ArrayList<>();
         List<Double> highs = new ArrayList<>();
-        for (int i = 0; i < findings.times(3, 7); i++) {
-            String said = wrk(accounts.server(), script, findings.times(3, 6));
+        for (int i = 0; i < report.times(3, 7); i++) {
+            String said = wrk(benchUsers.server(), script, report.times(3, 6));
             rates.add(number(said, "Requests/sec: +([0-9.]+)"));
             highs.add(millis(said));
         }
-        findings.tell(
-                Figure.alone(
-                        "subscriptions" + size, Findings.middle(rates), "1/s", Aim.atLeast(5000)));
-        findings.tell(
-                Figure.alone(
-                        "subscriptions-p99" + size, Findings.middle(highs), "ms", Aim.atMost(20)));
-        findings.tell(Figure.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
+        report.tell(
+                BenchResult.alone(
+                        "subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
+        report.tell(
+                BenchResult.alone(
+                        "subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
+        report.tell(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
     }
 
     /** A client asks for one user after another. */

@@ -19,10 +19,10 @@ final class ThreeMasters implements AutoCloseable {
 
     private static final String SELF = "/v1/clusters/self";
 
-    final Path directory = Directories.make();
-    private final Program program = Program.copy(directory).warmed();
-    private final List<Program.Node> nodes = new ArrayList<>();
-    private final List<Program.Home> homes = new ArrayList<>();
+    final Path directory = TempDirectories.make();
+    private final BenchInstallation installation = BenchInstallation.copy(directory).warmed();
+    private final List<BenchInstallation.Node> nodes = new ArrayList<>();
+    private final List<BenchInstallation.Home> homes = new ArrayList<>();
     private final String token;
 
     ThreeMasters() throws IOException {
@@ -41,17 +41,17 @@ final class ThreeMasters implements AutoCloseable {
 
     private void add(String... command) {
         String name = "m" + nodes.size();
-        Program.Home home = new Program.Home(program, directory.resolve(name), Program.freeBase());
+        BenchInstallation.Home home = new BenchInstallation.Home(installation, directory.resolve(name), BenchInstallation.freeBase());
         String[] named =
                 Stream.concat(Stream.of(command), Stream.of("--node-name", name))
                         .toArray(String[]::new);
-        nodes.add(program.node(home.data(), Program.onLoopback(home.ports(), named)));
+        nodes.add(installation.node(home.data(), BenchInstallation.onLoopback(home.ports(), named)));
         homes.add(home);
     }
 
     /** Waits until all three vote, and makes the first one active. */
     void settle() {
-        Town.until(
+        TwoNetworkLab.until(
                 () -> {
                     try {
                         return client(0).get(SELF + "/masters").json().at("/quorum/reached").asInt()
@@ -97,13 +97,13 @@ final class ThreeMasters implements AutoCloseable {
     /** Starts a master again whose Java process is ending. */
     void restart(int master) {
         java(master).onExit().join();
-        nodes.set(master, program.node(homes.get(master).data(), "server"));
+        nodes.set(master, installation.node(homes.get(master).data(), "server"));
     }
 
     @Override
     public void close() throws IOException {
-        nodes.forEach(Program.Node::close);
+        nodes.forEach(BenchInstallation.Node::close);
         homes.forEach(home -> new DataDirectory(home.data()).stopDaemons());
-        Directories.delete(directory);
+        TempDirectories.delete(directory);
     }
 }

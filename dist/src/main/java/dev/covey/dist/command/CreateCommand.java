@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.dist.birth.Founding;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.ClusterBootstrap;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.password.PasswordPolicy;
@@ -33,27 +33,27 @@ final class CreateCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        Nodes.needNone(directory);
-        found(directory, name, options.plan(), noWorker);
+        NodeRunner.requireNoNode(directory);
+        bootstrap(directory, name, options.plan(), noWorker);
         connection.output().note("Cluster '" + name + "' is created.");
         connection
                 .output()
                 .note("The password of 'admin' is in " + directory.adminPassword() + ".");
         if (service) {
-            connection.output().note(Nodes.serve(directory, false));
-            Nodes.ready(connection.output(), directory);
+            connection.output().note(NodeRunner.serve(directory, false));
+            NodeRunner.ready(connection.output(), directory);
         } else {
-            Nodes.run(directory, () -> Nodes.ready(connection.output(), directory));
+            NodeRunner.run(directory, () -> NodeRunner.ready(connection.output(), directory));
         }
     }
 
     /** Runs the preflight checks and bootstraps a cluster; returns the initial admin password. */
-    static String found(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
+    static String bootstrap(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
         IdGenerator ids = IdGenerator.secure();
         String password = PasswordPolicy.generate(ids::secret);
         Set<NodeRole> roles = noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
         NodePlan.check(plan.faults(directory.root(), roles, Clock.system().instant()));
-        new Founding(Clock.system(), ids).found(directory, name, plan, roles, password);
+        new ClusterBootstrap(Clock.system(), ids).bootstrap(directory, name, plan, roles, password);
         return password;
     }
 }

@@ -4,12 +4,12 @@ import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TextTable;
-import dev.covey.dist.contact.Parted;
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.contact.ExclusionCheck;
+import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.recovery.Divergence;
+import dev.covey.dist.recovery.DivergedChanges;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -51,10 +51,10 @@ final class DivergedCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        NodeFile node = Nodes.need(directory);
-        Reach.Parting parting = new Parted(directory, clock).find(node.nodeId());
+        NodeFile node = NodeRunner.requireNode(directory);
+        ReplicaPosition.ForcedRecovery recovery = new ExclusionCheck(directory, clock).find(node.nodeId());
         try (DirectoryLock _ = lock(directory)) {
-            show(parting, Divergence.of(directory.store(), node.nodeId(), parting.had()));
+            show(recovery, DivergedChanges.of(directory.store(), node.nodeId(), recovery.had()));
         }
     }
 
@@ -74,14 +74,14 @@ final class DivergedCommand implements Runnable {
         }
     }
 
-    private void show(Reach.Parting parting, Divergence divergence) {
+    private void show(ReplicaPosition.ForcedRecovery recovery, DivergedChanges changes) {
         ObjectNode answer = Json.object();
-        answer.put("epoch", parting.incarnation());
-        answer.put("recoveredAt", parting.at().toString());
-        answer.put("survivor", parting.survivor());
-        answer.put("exact", divergence.exact());
+        answer.put("epoch", recovery.incarnation());
+        answer.put("recoveredAt", recovery.at().toString());
+        answer.put("survivor", recovery.survivor());
+        answer.put("exact", changes.exact());
         ArrayNode items = answer.putArray("items");
-        for (LostChange change : divergence.changes()) {
+        for (LostChange change : changes.changes()) {
             ObjectNode item = items.addObject();
             item.put("revision", change.revision()).put("what", change.what());
             item.put("kind", change.kind()).put("id", change.id()).put("name", change.name());
@@ -93,9 +93,9 @@ final class DivergedCommand implements Runnable {
             output.note(
                     "The cluster was recovered without this master in epoch %d, at %s. %s:"
                             .formatted(
-                                    parting.incarnation(),
-                                    parting.at().truncatedTo(ChronoUnit.SECONDS),
-                                    divergence.exact()
+                                    recovery.incarnation(),
+                                    recovery.at().truncatedTo(ChronoUnit.SECONDS),
+                                    changes.exact()
                                             ? "These changes exist only here"
                                             : "These changes may exist only here, and deletions may"
                                                     + " be missing"));

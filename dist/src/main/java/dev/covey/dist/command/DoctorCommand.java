@@ -8,9 +8,9 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.dist.doctor.Doctor;
-import dev.covey.dist.doctor.Finding;
-import dev.covey.dist.doctor.Finding.Verdict;
+import dev.covey.dist.doctor.DoctorChecks;
+import dev.covey.dist.doctor.CheckResult;
+import dev.covey.dist.doctor.CheckResult.Verdict;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
@@ -34,15 +34,15 @@ final class DoctorCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        List<Finding> findings = new Doctor(directory, Clock.system(), options.timeout()).examine();
+        List<CheckResult> findings = new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
-        for (Finding finding : findings) {
+        for (CheckResult result : findings) {
             items.addObject()
-                    .put("check", finding.check())
-                    .put("verdict", finding.verdict().word())
-                    .put("found", finding.found())
-                    .put("remedy", finding.remedy());
+                    .put("check", result.check())
+                    .put("verdict", result.verdict().word())
+                    .put("found", result.found())
+                    .put("remedy", result.remedy());
         }
         TextTable table =
                 new TextTable(
@@ -60,10 +60,10 @@ final class DoctorCommand implements Runnable {
     }
 
     /** Remedies are too long for a column, so they follow the table. */
-    private static List<String> remedies(List<Finding> findings) {
+    private static List<String> remedies(List<CheckResult> findings) {
         return findings.stream()
-                .filter(finding -> !finding.remedy().isEmpty())
-                .map(finding -> CellFormatter.safe(finding.check() + ": " + finding.remedy()))
+                .filter(result -> !result.remedy().isEmpty())
+                .map(result -> CellFormatter.safe(result.check() + ": " + result.remedy()))
                 .distinct()
                 .flatMap(line -> Stream.of("", line))
                 .toList();

@@ -3,12 +3,12 @@ package dev.covey.dist.command;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.dist.birth.Joining;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodeJoiner;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.program.Version;
-import dev.covey.dist.witness.Seat;
+import dev.covey.dist.program.BuildVersion;
+import dev.covey.dist.witness.WitnessSlot;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -54,18 +54,18 @@ class JoinCommand implements Runnable {
         JoinString parsed = JoinString.parse(string.equals("-") ? fromInput() : string);
         check(parsed);
         DataDirectory here = new DataDirectory(connection.dataDirectory());
-        Optional<Seat> seat = leaveCurrent ? Optional.empty() : Seat.beside(here, parsed);
-        DataDirectory directory = seat.map(Seat::directory).orElse(here);
-        seat.map(Seat::portBase).ifPresent(options::offerPorts);
+        Optional<WitnessSlot> seat = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
+        DataDirectory directory = seat.map(WitnessSlot::directory).orElse(here);
+        seat.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
         if (!leaveCurrent && resumed(directory, parsed, seat.isPresent())) {
             return;
         }
         List<String> known = leaveCurrent ? List.of() : occupied(directory);
         NodePlan plan = options.plan();
-        Joining joining = new Joining(Clock.system(), Version.text(), connection.output()::note);
+        NodeJoiner joiner = new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
         plan.warnings().forEach(connection.output()::note);
         if (dryRun) {
-            tellOf(joining.check(parsed, directory, plan, known));
+            tellOf(joiner.check(parsed, directory, plan, known));
             return;
         }
         if (leaveCurrent && directory.inUse()) {
@@ -77,12 +77,12 @@ class JoinCommand implements Runnable {
         if (directory.unfinished()) {
             connection.output().note("Resuming an interrupted join.");
         }
-        NodeFile node = joined(joining, parsed, directory, plan);
+        NodeFile node = joined(joiner, parsed, directory, plan);
         connection
                 .output()
                 .note("Joined cluster '%s' as '%s'.".formatted(node.clusterName(), node.name()));
         if (seat.isPresent()) {
-            accompany(here, directory);
+            awaitExtraWitness(here, directory);
         } else {
             run(directory, node);
         }
@@ -120,21 +120,21 @@ class JoinCommand implements Runnable {
 
     private void run(DataDirectory directory, NodeFile node) {
         if (!service) {
-            Nodes.run(directory, () -> Nodes.ready(connection.output(), directory));
+            NodeRunner.run(directory, () -> NodeRunner.ready(connection.output(), directory));
             return;
         }
-        connection.output().note(Nodes.serve(directory, false));
-        Nodes.ready(connection.output(), directory);
+        connection.output().note(NodeRunner.serve(directory, false));
+        NodeRunner.ready(connection.output(), directory);
         if (!connection.output().isMachineReadable()) {
             connection.output().value(node.nodeId());
         }
     }
 
     /** Waits for an additional witness, which runs in the existing witness's process. */
-    private void accompany(DataDirectory first, DataDirectory other) {
+    private void awaitExtraWitness(DataDirectory first, DataDirectory other) {
         if (first.holder().isPresent()) {
-            Nodes.awaitReady(other);
-            Nodes.ready(connection.output(), other);
+            NodeRunner.awaitReady(other);
+            NodeRunner.ready(connection.output(), other);
         } else {
             connection
                     .output()
@@ -146,11 +146,11 @@ class JoinCommand implements Runnable {
     void check(JoinString string) {}
 
     private static NodeFile joined(
-            Joining joining, JoinString string, DataDirectory directory, NodePlan plan) {
+            NodeJoiner joiner, JoinString string, DataDirectory directory, NodePlan plan) {
         try {
-            return joining.join(string, directory, plan);
+            return joiner.join(string, directory, plan);
         } catch (ProblemException e) {
-            if (e.problem().code().equals(Joining.UNANSWERED)) {
+            if (e.problem().code().equals(NodeJoiner.UNANSWERED)) {
                 throw new CliException(ExitCode.UNKNOWN, e.problem().message());
             }
             throw e;
@@ -160,7 +160,7 @@ class JoinCommand implements Runnable {
     /** Fails if the directory already holds a node; in a dry run, returns the error instead. */
     private List<String> occupied(DataDirectory directory) {
         try {
-            Nodes.needNone(directory);
+            NodeRunner.requireNoNode(directory);
             return List.of();
         } catch (ProblemException e) {
             if (!dryRun) {

@@ -4,13 +4,13 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.contact.KnownMasters;
-import dev.covey.dist.contact.Leaving;
-import dev.covey.dist.contact.Parted;
+import dev.covey.dist.contact.LeaveClient;
+import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
-import dev.covey.dist.program.Home;
-import dev.covey.dist.service.Background;
+import dev.covey.dist.program.InstallDirectory;
+import dev.covey.dist.service.SystemService;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.TaskRunner;
@@ -47,7 +47,7 @@ final class LeaveCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        NodeFile node = Nodes.need(directory);
+        NodeFile node = NodeRunner.requireNode(directory);
         if (!yes) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -59,16 +59,16 @@ final class LeaveCommand implements Runnable {
         Clock clock = Clock.system();
         // A master that a recovery excluded is already removed, and its requests are rejected.
         boolean outside =
-                node.master() && new Parted(directory, clock).look(node.nodeId()).isPresent();
+                node.master() && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
         if (!outside) {
-            new Leaving(new KnownMasters(directory, clock)).ask(force);
+            new LeaveClient(new KnownMasters(directory, clock)).ask(force);
         }
         connection
                 .output()
                 .deleted(
                         node.name(),
                         "Node '%s' has left '%s'.".formatted(node.name(), node.clusterName()));
-        Background.of(Home.find(), directory.root()).remove();
+        SystemService.of(InstallDirectory.find(), directory.root()).remove();
         awaitEnd(directory, clock);
         if (keepData) {
             connection.output().note("Its data is kept in " + directory.moveAside() + ".");
@@ -97,7 +97,7 @@ final class LeaveCommand implements Runnable {
                     new Problem.Conflict(
                             "votes_elsewhere",
                             "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
-                                    .formatted(Nodes.need(other).clusterName(), other.root())));
+                                    .formatted(NodeRunner.requireNode(other).clusterName(), other.root())));
         }
     }
 

@@ -2,11 +2,11 @@ package dev.covey.dist.command;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.LinkOptions;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.preflight.OwnAddress;
-import dev.covey.dist.preflight.Preflight;
+import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
@@ -94,8 +94,8 @@ final class NodeOptions {
             all.add(
                     new NodeLink(
                             0,
-                            listen == null || OwnAddress.isWildcard(listen)
-                                    ? OwnAddress.find()
+                            listen == null || AddressDetector.isWildcard(listen)
+                                    ? AddressDetector.find()
                                     : listen,
                             0));
         }
@@ -118,7 +118,7 @@ final class NodeOptions {
         NodePlan plan = plan();
         return publicAddress != null || IpAddress.is(formerAddress)
                 ? plan
-                : plan.dialled(formerAddress);
+                : plan.withPublicAddress(formerAddress);
     }
 
     private static <T> T or(@Nullable T asked, T there) {
@@ -127,11 +127,11 @@ final class NodeOptions {
 
     /**
      * Applies the options to an existing node's file and returns whether it needs a restart.
-     * Rejects settings that cannot be changed locally. {@link #tell} sends the changes to the
+     * Rejects settings that cannot be changed locally. {@link #syncToCluster} sends the changes to the
      * cluster.
      */
     boolean change(DataDirectory directory) {
-        NodeFile node = Nodes.need(directory);
+        NodeFile node = NodeRunner.requireNode(directory);
         boolean other = certificate != null || certificateKey != null;
         NodeFile known =
                 node.with(
@@ -196,7 +196,7 @@ final class NodeOptions {
 
     private static List<String> faults(NodeFile node, NodeFile wanted) {
         List<String> faults = new ArrayList<>();
-        if (!wanted.listen().equals(node.listen()) && !Preflight.free(wanted.listen(), 0)) {
+        if (!wanted.listen().equals(node.listen()) && !PreflightChecks.free(wanted.listen(), 0)) {
             faults.add(
                     "Expected --listen %s to be an address of this machine, but no interface has it. Give one of its addresses, or 0.0.0.0 for all."
                             .formatted(wanted.listen()));
@@ -216,7 +216,7 @@ final class NodeOptions {
     }
 
     /** Sends this master's changed name, zone and public address to the cluster. */
-    void tell(ApiClient client, NodeFile node) {
+    void syncToCluster(ApiClient client, NodeFile node) {
         ObjectNode asked = Json.object();
         Stream.of(
                         Map.entry("name", Optional.ofNullable(nodeName)),

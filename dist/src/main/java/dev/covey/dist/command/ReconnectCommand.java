@@ -5,8 +5,8 @@ import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.program.Home;
-import dev.covey.dist.service.Background;
+import dev.covey.dist.program.InstallDirectory;
+import dev.covey.dist.service.SystemService;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
@@ -36,13 +36,13 @@ final class ReconnectCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        NodeFile node = Nodes.need(directory);
+        NodeFile node = NodeRunner.requireNode(directory);
         if (node.master()) {
             throw conflict(
                     "is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
         HostPort at = HostPort.parse("master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
-        Background service = Background.of(Home.find(), directory.root());
+        SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         boolean runs = directory.holder().isPresent();
         if (runs && !service.installed()) {
             throw conflict(

@@ -4,17 +4,17 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.dist.contact.Epochs;
+import dev.covey.dist.contact.EpochClient;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.program.Home;
+import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.recovery.PlanText;
 import dev.covey.dist.recovery.RecoveryPlan;
-import dev.covey.dist.recovery.Succession;
-import dev.covey.dist.recovery.Survey;
-import dev.covey.dist.service.Background;
+import dev.covey.dist.recovery.StoreSwitchover;
+import dev.covey.dist.recovery.RecoveryPlanner;
+import dev.covey.dist.service.SystemService;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
@@ -55,30 +55,30 @@ class RecoverCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        NodeFile node = Nodes.need(directory);
-        Survey survey =
-                new Survey(
+        NodeFile node = NodeRunner.requireNode(directory);
+        RecoveryPlanner planner =
+                new RecoveryPlanner(
                         directory,
                         node,
-                        new Epochs(new KnownMasters(directory, clock).identity(), clock));
-        survey.needMaster();
+                        new EpochClient(new KnownMasters(directory, clock).identity(), clock));
+        planner.needMaster();
         boolean runs = directory.holder().isPresent();
         if (!yes) {
             RecoveryPlan plan =
                     runs
-                            ? survey.asked(Nodes.client(directory)).orElseThrow(survey::unread)
-                            : read(survey);
+                            ? planner.planFromApi(NodeRunner.client(directory)).orElseThrow(planner::unread)
+                            : read(planner);
             show(plan, true);
-            judge(plan);
+            requireAllowed(plan);
             return;
         }
         if (runs) {
-            survey.asked(Nodes.client(directory)).ifPresent(this::judge);
+            planner.planFromApi(NodeRunner.client(directory)).ifPresent(this::requireAllowed);
         }
-        Background service = Background.of(Home.find(), directory.root());
+        SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         boolean resume = stop(directory, service);
         try {
-            recover(survey);
+            recover(planner);
         } finally {
             if (resume) {
                 service.resume();
@@ -87,9 +87,9 @@ class RecoverCommand implements Runnable {
         say(directory, resume);
     }
 
-    private static RecoveryPlan read(Survey survey) {
-        try (DirectoryLock _ = survey.directory().lock()) {
-            return survey.read(survey.survivor());
+    private static RecoveryPlan read(RecoveryPlanner planner) {
+        try (DirectoryLock _ = planner.directory().lock()) {
+            return planner.planFromDisk(planner.survivor());
         }
     }
 
@@ -110,7 +110,7 @@ class RecoverCommand implements Runnable {
         }
     }
 
-    private void judge(RecoveryPlan plan) {
+    private void requireAllowed(RecoveryPlan plan) {
         Optional<Problem> refusal = plan.refusal(acceptLoss);
         if (refusal.isPresent()) {
             throw new ProblemException(refusal.get());
@@ -118,7 +118,7 @@ class RecoverCommand implements Runnable {
     }
 
     /** Stops a running service and returns whether to restart it later. */
-    private static boolean stop(DataDirectory directory, Background service) {
+    private static boolean stop(DataDirectory directory, SystemService service) {
         Optional<String> holder = directory.holder();
         if (holder.isEmpty()) {
             return false;
@@ -133,15 +133,15 @@ class RecoverCommand implements Runnable {
         return true;
     }
 
-    private void recover(Survey survey) {
-        DataDirectory directory = survey.directory();
+    private void recover(RecoveryPlanner planner) {
+        DataDirectory directory = planner.directory();
         try (DirectoryLock _ = directory.lock()) {
-            Succession succession = new Succession(directory);
-            succession.finish();
-            OfflineStore.Contents survivor = survey.survivor();
-            RecoveryPlan plan = survey.read(survivor);
-            judge(plan);
-            Path kept = succession.begin(plan, survivor, clock.instant(), IdGenerator.secure());
+            StoreSwitchover switchover = new StoreSwitchover(directory);
+            switchover.finish();
+            OfflineStore.Contents survivor = planner.survivor();
+            RecoveryPlan plan = planner.planFromDisk(survivor);
+            requireAllowed(plan);
+            Path kept = switchover.begin(plan, survivor, clock.instant(), IdGenerator.secure());
             show(plan, false);
             connection
                     .output()
@@ -154,7 +154,7 @@ class RecoverCommand implements Runnable {
     private void say(DataDirectory directory, boolean resumed) {
         OutputPrinter output = connection.output();
         if (resumed) {
-            Nodes.awaitReady(directory);
+            NodeRunner.awaitReady(directory);
             output.note("The node is ready.");
         } else {
             output.note("Now start it: 'systemctl start covey' or 'covey server'.");

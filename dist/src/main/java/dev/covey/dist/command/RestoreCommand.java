@@ -6,12 +6,12 @@ import dev.covey.cli.command.BucketOptions;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.PassphraseOption;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.recovery.CopiedDirectory;
 import dev.covey.dist.recovery.FetchedBackup;
-import dev.covey.dist.recovery.Restoration;
+import dev.covey.dist.recovery.BackupRestorer;
 import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.master.backup.s3.S3Credentials;
 import dev.covey.model.BackupSchedule;
@@ -67,14 +67,14 @@ final class RestoreCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        Nodes.needNone(directory);
+        NodeRunner.requireNoNode(directory);
         directory.checkEmpty();
         OutputPrinter output = connection.output();
         BackupArchive archive = archive(directory, output);
-        Restoration restoration = new Restoration(directory, clock, IdGenerator.secure());
-        NodePlan plan = options.plan(Restoration.formerAddress(archive));
+        BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
+        NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
-        NodeFile node = restoration.restore(archive, plan);
+        NodeFile node = restorer.restore(archive, plan);
         output.note(
                 "Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
                         .formatted(
@@ -86,16 +86,16 @@ final class RestoreCommand implements Runnable {
                 "If a worker does not reconnect, run this on it: covey reconnect "
                         + node.links().getFirst().address());
         if (service) {
-            output.note(Nodes.serve(directory, false));
+            output.note(NodeRunner.serve(directory, false));
             ready(directory, node);
         } else {
-            Nodes.run(directory, () -> ready(directory, node));
+            NodeRunner.run(directory, () -> ready(directory, node));
         }
     }
 
     private void ready(DataDirectory directory, NodeFile node) {
-        options.tell(Nodes.client(directory), node);
-        Nodes.ready(connection.output(), directory);
+        options.syncToCluster(NodeRunner.client(directory), node);
+        NodeRunner.ready(connection.output(), directory);
     }
 
     private BackupArchive archive(DataDirectory directory, OutputPrinter output) {

@@ -3,8 +3,8 @@ package dev.covey.dist.command;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.program.Version;
-import dev.covey.dist.unjoined.Unjoined;
+import dev.covey.dist.program.BuildVersion;
+import dev.covey.dist.unjoined.UnjoinedMachine;
 import dev.covey.runtime.task.ShutdownHook;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 final class ServerCommand implements Runnable {
 
     private static final Path RUN = Path.of("/run/covey");
-    private static final Duration LONGEST_END = Duration.ofSeconds(10);
+    private static final Duration MAX_END = Duration.ofSeconds(10);
 
     @Mixin GlobalOptions connection = new GlobalOptions();
 
@@ -37,25 +37,25 @@ final class ServerCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        if (!noPage && Unjoined.is(directory) && !joined(directory)) {
+        if (!noPage && UnjoinedMachine.is(directory) && !joined(directory)) {
             return;
         }
-        Nodes.need(directory);
+        NodeRunner.requireNode(directory);
         directory.lock().close(); // refuses while a node runs from it
         options.change(directory);
-        Nodes.runRestartable(directory, () -> ready(directory));
+        NodeRunner.runRestartable(directory, () -> ready(directory));
     }
 
     /** Serves the setup page; returns false if the process is stopped before it joins. */
     private boolean joined(DataDirectory directory) {
         // Throws while another process is joining; a killed one only leaves a stale lock file.
         directory.holder().ifPresent(_ -> directory.lock().close());
-        ShutdownHook exit = new ShutdownHook(LONGEST_END);
+        ShutdownHook exit = new ShutdownHook(MAX_END);
         try {
-            return new Unjoined(
+            return new UnjoinedMachine(
                             directory,
                             options.plan(),
-                            Version.text(),
+                            BuildVersion.text(),
                             connection.output()::note,
                             RUN)
                     .awaitJoinedOr(exit.requested());
@@ -65,10 +65,10 @@ final class ServerCommand implements Runnable {
     }
 
     private void ready(DataDirectory directory) {
-        NodeFile node = Nodes.need(directory);
+        NodeFile node = NodeRunner.requireNode(directory);
         if (node.master()) {
-            options.tell(Nodes.client(directory), node);
+            options.syncToCluster(NodeRunner.client(directory), node);
         }
-        Nodes.ready(connection.output(), directory);
+        NodeRunner.ready(connection.output(), directory);
     }
 }

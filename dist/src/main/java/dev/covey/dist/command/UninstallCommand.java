@@ -4,9 +4,9 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.dist.program.Home;
-import dev.covey.dist.program.Installed;
-import dev.covey.dist.service.Background;
+import dev.covey.dist.program.InstallDirectory;
+import dev.covey.dist.program.InstalledProgram;
+import dev.covey.dist.service.SystemService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,8 +35,8 @@ final class UninstallCommand implements Runnable {
                     ExitCode.USAGE, "Expected --yes, because this deletes the node and its keys.");
         }
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        Path home = Home.find();
-        Background.of(home, directory.root()).remove();
+        Path home = InstallDirectory.find();
+        SystemService.of(home, directory.root()).remove();
         directory
                 .node()
                 .ifPresent(
@@ -61,7 +61,7 @@ final class UninstallCommand implements Runnable {
     /** Removes an installed program; a checkout, or a package's program, is left alone. */
     private static String removeProgram(Path home) {
         try {
-            Optional<Installed> program = Installed.at(home);
+            Optional<InstalledProgram> program = InstalledProgram.at(home);
             if (program.isEmpty()) {
                 return "Covey no longer runs on this machine; the program stays in " + home + ".";
             }

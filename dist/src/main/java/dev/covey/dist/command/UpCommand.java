@@ -4,7 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.UserTerminal;
 import dev.covey.cli.output.OutputPrinter;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
@@ -47,23 +47,23 @@ final class UpCommand implements Runnable {
         OutputPrinter output = connection.output();
         boolean changed = false;
         if (directory.node().isEmpty()) {
-            found(directory, output);
+            bootstrap(directory, output);
         } else {
             checkCluster(directory, output);
             changed = options.change(directory);
         }
         if (service) {
-            output.note(Nodes.serve(directory, changed));
+            output.note(NodeRunner.serve(directory, changed));
             afterStart(directory, output);
         } else if (directory.holder().isPresent()) {
-            Nodes.awaitReady(directory);
+            NodeRunner.awaitReady(directory);
             afterStart(directory, output);
             String what = changed ? "restart it to apply the options" : "nothing to start";
             output.note(
                     "The node is already running as process %s: %s."
                             .formatted(directory.holder().orElse("?"), what));
         } else {
-            Nodes.run(
+            NodeRunner.run(
                     directory,
                     () -> {
                         afterStart(directory, output);
@@ -72,13 +72,13 @@ final class UpCommand implements Runnable {
         }
     }
 
-    private void found(DataDirectory directory, OutputPrinter output) {
-        FirstSteps.check(site(), inboundPort);
+    private void bootstrap(DataDirectory directory, OutputPrinter output) {
+        DefaultVpnSetup.check(site(), inboundPort);
         NodePlan plan = options.plan();
         String cluster = name == null ? "covey" : name;
         output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);
-        CreateCommand.found(directory, cluster, plan, false);
+        CreateCommand.bootstrap(directory, cluster, plan, false);
         SecretFile.write(directory.firstSteps(), "to do\n");
     }
 
@@ -88,7 +88,7 @@ final class UpCommand implements Runnable {
 
     /** Rejects or warns about bootstrap options that cannot change an existing cluster. */
     private void checkCluster(DataDirectory directory, OutputPrinter output) {
-        String there = Nodes.need(directory).clusterName();
+        String there = NodeRunner.requireNode(directory).clusterName();
         if (name != null && !name.equals(there)) {
             throw new ProblemException(
                     new Problem.Conflict(
@@ -96,7 +96,7 @@ final class UpCommand implements Runnable {
                             "Expected cluster '%s' in %s, but it holds cluster '%s'. Leave --name out, or choose another --data-dir."
                                     .formatted(name, directory.root(), there)));
         }
-        FirstSteps.check(site(), inboundPort);
+        DefaultVpnSetup.check(site(), inboundPort);
         boolean asked = masquerade != null || inboundPort != null;
         if (asked && !Files.exists(directory.firstSteps())) {
             output.note(
@@ -106,26 +106,26 @@ final class UpCommand implements Runnable {
     }
 
     private void afterStart(DataDirectory directory, OutputPrinter output) {
-        NodeFile node = Nodes.need(directory);
+        NodeFile node = NodeRunner.requireNode(directory);
         if (!node.master()) {
-            Nodes.ready(output, directory);
+            NodeRunner.ready(output, directory);
             return;
         }
-        ApiClient client = Nodes.client(directory);
-        options.tell(client, node);
+        ApiClient client = NodeRunner.client(directory);
+        options.syncToCluster(client, node);
         String password = "";
         if (Files.exists(directory.firstSteps())) {
-            FirstSteps steps = new FirstSteps(client);
+            DefaultVpnSetup steps = new DefaultVpnSetup(client);
             int port =
                     inboundPort == null
-                            ? FirstSteps.port(node.listen(), node.ports())
+                            ? DefaultVpnSetup.port(node.listen(), node.ports())
                             : inboundPort;
-            steps.take(node.nodeId(), site(), port);
+            steps.create(node.nodeId(), site(), port);
             steps.remarks().forEach(output::note);
             password = password(directory);
             SecretFile.delete(directory.firstSteps());
         }
-        new Welcome(client, output).print(node, password);
+        new WelcomeBanner(client, output).print(node, password);
     }
 
     /**

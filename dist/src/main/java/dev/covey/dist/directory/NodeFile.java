@@ -65,7 +65,7 @@ public record NodeFile(
     }
 
     /** Returns the local endpoint of one of the node's ports, on loopback if possible. */
-    public HostPort within(int port) {
+    public HostPort localEndpoint(int port) {
         boolean all = listen.equals("0.0.0.0") || listen.equals("::");
         return new HostPort(all ? "127.0.0.1" : listen, port);
     }

@@ -35,8 +35,8 @@ public final class LocalStatus implements StatusReport.Source {
                     List.of(),
                     true);
         }
-        return new Diagnosis(
-                        new Observer(directory, directory.node().orElseThrow(), clock, timeout)
+        return new ClusterDiagnosis(
+                        new ClusterObserver(directory, directory.node().orElseThrow(), clock, timeout)
                                 .observe())
                 .report();
     }

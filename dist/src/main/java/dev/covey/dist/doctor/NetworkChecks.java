@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Compares the probes of several machines to tell a stopped node from a blocked port. */
-record NetworkChecks(Observation seen) {
+record NetworkChecks(ClusterObservation seen) {
 
-    List<Finding> findings() {
+    List<CheckResult> findings() {
         List<String> members =
                 seen.probes().values().stream()
                         .flatMap(List::stream)
@@ -31,7 +31,7 @@ record NetworkChecks(Observation seen) {
                             ? ""
                             : " If the masters have moved: 'covey reconnect HOST'.";
             return List.of(
-                    Finding.bad(
+                    CheckResult.bad(
                             "network",
                             "this machine is cut off, or these are all down: " + hosts,
                             "Check its network and firewall: 'ping %s', 'nft list ruleset'.%s"
@@ -44,7 +44,7 @@ record NetworkChecks(Observation seen) {
         return id.equals(seen.self().id());
     }
 
-    private List<Finding> member(String id) {
+    private List<CheckResult> member(String id) {
         String check =
                 (seen.member(id).path("witness").asBoolean(false) ? "witness " : "master ")
                         + seen.name(id);
@@ -54,7 +54,7 @@ record NetworkChecks(Observation seen) {
         }
         if (reply instanceof MasterReply.TimedOut) {
             return List.of(
-                    Finding.warn(
+                    CheckResult.warn(
                             check,
                             "accepts connections, but does not answer in time",
                             "It is frozen or overloaded: run 'covey doctor --timeout 10s' there."));
@@ -62,10 +62,10 @@ record NetworkChecks(Observation seen) {
         if (!seen.runs(id)) {
             return List.of(down(check, id));
         }
-        List<Finding> findings = new ArrayList<>(blocked(check, id));
+        List<CheckResult> findings = new ArrayList<>(blocked(check, id));
         if (reply instanceof MasterReply.Rejected(String why)) {
             findings.add(
-                    Finding.warn(
+                    CheckResult.warn(
                             check,
                             "does not accept this node: " + why,
                             "If 'covey nodes' on a master does not list this node, it was removed:"
@@ -75,22 +75,22 @@ record NetworkChecks(Observation seen) {
                 && !isSelf(id)
                 && seen.member(id).path("state").asString("").equals("unreachable")) {
             findings.add(
-                    Finding.warn(
+                    CheckResult.warn(
                             check,
                             "runs, but its database does not follow the leader",
                             "Run 'covey doctor' there, and read its log: 'journalctl -u covey'."));
         }
-        return findings.isEmpty() ? List.of(Finding.ok(check, "answers")) : findings;
+        return findings.isEmpty() ? List.of(CheckResult.ok(check, "answers")) : findings;
     }
 
-    private Finding down(String check, String id) {
+    private CheckResult down(String check, String id) {
         return seen.stopped(id)
-                ? Finding.warn(
+                ? CheckResult.warn(
                         check,
                         seen.host(id) + " is up, but refuses connections to Covey's ports",
                         "Start Covey there: 'systemctl start covey'. If it runs: 'covey doctor'"
                                 + " there.")
-                : Finding.warn(
+                : CheckResult.warn(
                         check,
                         "does not answer at " + seen.host(id),
                         "It is off, behind a firewall, or has a new address: run 'covey doctor'"
@@ -98,7 +98,7 @@ record NetworkChecks(Observation seen) {
     }
 
     /** Makes one finding for each port of a running node that somebody cannot reach. */
-    private List<Finding> blocked(String check, String id) {
+    private List<CheckResult> blocked(String check, String id) {
         Map<PortProbe, List<String>> sources = new LinkedHashMap<>();
         for (var from : seen.probes().entrySet()) {
             from.getValue().stream()
@@ -116,7 +116,7 @@ record NetworkChecks(Observation seen) {
                 .toList();
     }
 
-    private Finding blocked(String check, PortProbe probe, List<String> sources) {
+    private CheckResult blocked(String check, PortProbe probe, List<String> sources) {
         String names =
                 sources.stream()
                         .map(id -> "'" + seen.name(id) + "'")
@@ -129,7 +129,7 @@ record NetworkChecks(Observation seen) {
         String remedy =
                 "Allow TCP port %d in the firewalls between them ('nft list ruleset')."
                         .formatted(probe.address().port());
-        return Finding.warn(
+        return CheckResult.warn(
                 check,
                 "runs, but %s cannot reach %s%s".formatted(names, probe.address(), direction),
                 probe.result() == PortProbe.Result.REFUSED

@@ -4,7 +4,7 @@ import dev.covey.agent.health.DiskSpace;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
-import dev.covey.dist.preflight.OwnAddress;
+import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.master.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
 import dev.covey.model.NodeLink;
@@ -15,25 +15,25 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Checks this machine's process, disk, addresses and agent session for the status commands. */
-record NodeChecks(Observation seen) {
+record NodeChecks(ClusterObservation seen) {
 
-    List<Finding> findings() {
-        List<Finding> findings = new ArrayList<>(List.of(process(), disk()));
+    List<CheckResult> findings() {
+        List<CheckResult> findings = new ArrayList<>(List.of(process(), disk()));
         Optional<String> duplicate = seen.self().duplicate();
         if (duplicate.isPresent()) {
             // A copy lacks the node's address, too, but it must not take that address over.
-            findings.add(Finding.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
+            findings.add(CheckResult.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
             return findings;
         }
         findings.add(address());
         String id = seen.self().id();
         String database = seen.self().health().map(NodeHealth::database).orElse("");
         if (!database.isEmpty()) {
-            findings.add(Finding.bad("database", "does not run", database));
+            findings.add(CheckResult.bad("database", "does not run", database));
         } else if (seen.runs(id)
                 && seen.member(id).path("state").asString("").equals("unreachable")) {
             findings.add(
-                    Finding.bad(
+                    CheckResult.bad(
                             "database",
                             "the leader cannot reach this member",
                             "Fix the other problems first; then read the log: 'journalctl -u"
@@ -43,43 +43,43 @@ record NodeChecks(Observation seen) {
         return findings;
     }
 
-    private Finding process() {
+    private CheckResult process() {
         if (!seen.self().running()) {
-            return Finding.bad(
+            return CheckResult.bad(
                     "process",
                     "does not run",
                     "Start it: 'systemctl start covey', or 'covey up --service'.");
         }
         return seen.self().hung()
-                ? Finding.bad(
+                ? CheckResult.bad(
                         "process",
                         "runs, but does not answer",
                         "It is starting, frozen or overloaded. If this lasts: 'systemctl restart"
                                 + " covey'.")
-                : Finding.ok("process", "runs");
+                : CheckResult.ok("process", "runs");
     }
 
-    private Finding disk() {
+    private CheckResult disk() {
         DiskSpace space = seen.self().disk();
         return seen.self().health().stream()
                 .flatMap(health -> health.alerts().stream())
                 .filter(alert -> alert.cause() == HostAlert.Cause.DISK_FULL)
                 .findFirst()
                 .or(space::alert)
-                .map(alert -> Finding.of("disk", alert))
+                .map(alert -> CheckResult.of("disk", alert))
                 .orElseGet(
-                        () -> Finding.ok("disk", space.freeBytes() / 1_000_000 + " MB are free"));
+                        () -> CheckResult.ok("disk", space.freeBytes() / 1_000_000 + " MB are free"));
     }
 
-    private Finding session(NodeHealth health) {
+    private CheckResult session(NodeHealth health) {
         if (!health.master().isEmpty()) {
-            return Finding.ok("agent", "reports to '" + seen.name(health.master()) + "'");
+            return CheckResult.ok("agent", "reports to '" + seen.name(health.master()) + "'");
         }
         String found = "reports to no master: " + health.disconnected();
         String remedy =
                 "It reconnects by itself once it reaches the agents' port of an active master.";
         boolean lost = seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
-        return lost ? Finding.bad("agent", found, remedy) : Finding.warn("agent", found, remedy);
+        return lost ? CheckResult.bad("agent", found, remedy) : CheckResult.warn("agent", found, remedy);
     }
 
     /** The links as the cluster has them; the node's own file keeps those of its join. */
@@ -112,35 +112,35 @@ record NodeChecks(Observation seen) {
 
     /** Whether the cluster dials this node at an address where it cannot be reached. */
     boolean isMisaddressed() {
-        return address().verdict() == Finding.Verdict.BAD;
+        return address().verdict() == CheckResult.Verdict.BAD;
     }
 
-    private Finding address() {
+    private CheckResult address() {
         NodeFile file = seen.self().file();
         for (NodeLink link : links()) {
             if (isGone(link.address())) {
                 return moved(link);
             }
             if (file.mayVote()
-                    && OwnAddress.excludes(file.listen(), link.address())
+                    && AddressDetector.excludes(file.listen(), link.address())
                     && !seen.self().lacks().test(link.address())) {
-                return Finding.bad(
+                return CheckResult.bad(
                         "address",
                         "other nodes dial %s, but this node listens on %s only"
                                 .formatted(link.address(), file.listen()),
                         "Run 'covey up --service --listen 0.0.0.0'.");
             }
         }
-        return Finding.ok(
+        return CheckResult.ok(
                 "address", links().stream().map(NodeLink::address).collect(Collectors.joining(", ")));
     }
 
-    private Finding moved(NodeLink gone) {
-        LocalNode self = seen.self();
+    private CheckResult moved(NodeLink gone) {
+        LocalNodeState self = seen.self();
         String found = "this machine no longer has the node's address " + gone.address();
-        if (OwnAddress.isLoopback(self.address())
+        if (AddressDetector.isLoopback(self.address())
                 || links().stream().anyMatch(link -> link.address().equals(self.address()))) {
-            return Finding.bad(
+            return CheckResult.bad(
                     "address",
                     found,
                     "Bring its interface up again; 'ip address' shows the interfaces.");
@@ -168,8 +168,8 @@ record NodeChecks(Observation seen) {
         }
         found += "; it has " + self.address();
         return seen.answered()
-                ? Finding.bad("address", found, remedy + ".")
-                : Finding.warn("address", found, remedy + ", unless that was done.");
+                ? CheckResult.bad("address", found, remedy + ".")
+                : CheckResult.warn("address", found, remedy + ", unless that was done.");
     }
 
     private static String option(NodeLink link, String address) {

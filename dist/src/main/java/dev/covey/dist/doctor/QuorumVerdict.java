@@ -20,7 +20,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
         UNKNOWN
     }
 
-    static QuorumVerdict of(Observation seen) {
+    static QuorumVerdict of(ClusterObservation seen) {
         if (seen.hasQuorum()) {
             return new QuorumVerdict(
                     State.PRESENT,
@@ -57,7 +57,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
     }
 
     /** Only the active master knows who votes now; otherwise this counts the voters that run. */
-    static int reached(Observation seen) {
+    static int reached(ClusterObservation seen) {
         if (seen.best().path("active").asBoolean(false)) {
             return seen.best().at("/masters/quorum/reached").asInt(0);
         }
@@ -65,11 +65,11 @@ record QuorumVerdict(State state, String summary, String remedy) {
         return seen.hasQuorum() ? Math.max(running, needed(seen)) : running;
     }
 
-    static int needed(Observation seen) {
+    static int needed(ClusterObservation seen) {
         return seen.voters().size() / 2 + 1;
     }
 
-    private static QuorumVerdict withoutLeader(Observation seen) {
+    private static QuorumVerdict withoutLeader(ClusterObservation seen) {
         String votes =
                 "%d of %d votes, %d needed"
                         .formatted(reached(seen), seen.voters().size(), needed(seen));
@@ -99,7 +99,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
         return stuck(seen);
     }
 
-    private static QuorumVerdict stuck(Observation seen) {
+    private static QuorumVerdict stuck(ClusterObservation seen) {
         String running = "%d of %d voters run".formatted(reached(seen), seen.voters().size());
         String summary = "NO (" + running + ", but have no leader)";
         if (seen.voters().stream().filter(seen::runs).anyMatch(id -> databaseBlocked(seen, id))) {
@@ -132,7 +132,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
                         + " 'covey quorum recover' on one.");
     }
 
-    private static boolean databaseBlocked(Observation seen, String id) {
+    private static boolean databaseBlocked(ClusterObservation seen, String id) {
         int port = seen.node(id).at("/ports/raft").asInt(0);
         return seen.probesOf(id)
                 .anyMatch(
@@ -141,9 +141,9 @@ record QuorumVerdict(State state, String summary, String remedy) {
                                         && probe.result() != PortProbe.Result.OPEN);
     }
 
-    Finding finding() {
+    CheckResult finding() {
         return state == State.PRESENT
-                ? Finding.ok("quorum", summary)
-                : Finding.bad("quorum", summary, remedy);
+                ? CheckResult.ok("quorum", summary)
+                : CheckResult.bad("quorum", summary, remedy);
     }
 }

@@ -15,20 +15,20 @@ import java.util.stream.Stream;
 /**
  * The certificate from the cluster CA that a master presents on its HTTPS port. It follows the
  * names and addresses that the cluster knows of the node, and those that lead to any master,
- * without a restart. {@link #look} is for one thread.
+ * without a restart. {@link #renewIfNeeded} is for one thread.
  */
 final class ConsoleCertificate {
 
-    private final Surroundings around;
+    private final NodeContext context;
     private final Store store;
     private final ReloadableCredentials shown;
     private Set<String> hosts;
 
-    ConsoleCertificate(Surroundings around, Store store) {
-        this.around = around;
+    ConsoleCertificate(NodeContext context, Store store) {
+        this.context = context;
         this.store = store;
         this.hosts = hosts();
-        this.shown = new ReloadableCredentials(around.identity().server(hosts));
+        this.shown = new ReloadableCredentials(context.store().server(hosts));
     }
 
     /** Returns the served certificate, which is swapped on renewal. */
@@ -37,25 +37,25 @@ final class ConsoleCertificate {
     }
 
     /** Reissues the certificate if it is due or its hosts or CA changed; returns true if it did. */
-    boolean look() {
+    boolean renewIfNeeded() {
         Set<String> now = hosts();
         boolean due =
-                RenewalSchedule.due(shown.current().certificate(), around.clock())
-                        || !around.identity().issued(shown.current().certificate());
+                RenewalSchedule.due(shown.current().certificate(), context.clock())
+                        || !context.store().issued(shown.current().certificate());
         if (now.equals(hosts) && !due) {
             return false;
         }
         hosts = now;
-        shown.swap(around.identity().server(now));
+        shown.swap(context.store().server(now));
         return true;
     }
 
     /** Returns the hosts from the local configuration and the database; clients may use either. */
     private Set<String> hosts() {
-        Stream<String> told = hosts(around.node().publicAddress(), around.node().links());
+        Stream<String> told = hosts(context.node().publicAddress(), context.node().links());
         Resources resources = new Resources(store.view());
         Stream<String> known =
-                resources.get(Type.NODE, around.node().nodeId()).stream()
+                resources.get(Type.NODE, context.node().nodeId()).stream()
                         .map(Resource::spec)
                         .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));
         Stream<String> stable =

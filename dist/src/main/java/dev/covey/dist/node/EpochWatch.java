@@ -1,8 +1,8 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.contact.KnownMasters;
-import dev.covey.dist.contact.Parted;
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.contact.ExclusionCheck;
+import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -22,27 +22,27 @@ final class EpochWatch implements Runnable {
 
     private static final Duration LOOK = Duration.ofSeconds(10);
 
-    private final Surroundings around;
+    private final NodeContext context;
     private final EtcdStore store;
     private final Consumer<Problem> end;
 
-    private EpochWatch(Surroundings around, EtcdStore store, Consumer<Problem> end) {
-        this.around = around;
+    private EpochWatch(NodeContext context, EtcdStore store, Consumer<Problem> end) {
+        this.context = context;
         this.store = store;
         this.end = end;
     }
 
     /** Checks now and then periodically until the node stops. */
-    static void start(Surroundings around, EtcdStore store, Consumer<Problem> end) {
-        around.tasks().every(LOOK, new EpochWatch(around, store, end));
+    static void start(NodeContext context, EtcdStore store, Consumer<Problem> end) {
+        context.tasks().every(LOOK, new EpochWatch(context, store, end));
     }
 
     /** The only voter needs nobody to accept writes, so it asks its learners before it serves. */
-    static void checkBeforeServing(Surroundings around, EtcdStore store) {
+    static void checkBeforeServing(NodeContext context, EtcdStore store) {
         QuorumView group = store.quorum().view();
         if (group.members().size() > 1 && group.without(group.self()).voters().isEmpty()) {
             new EpochWatch(
-                            around,
+                            context,
                             store,
                             why -> {
                                 throw new ProblemException(why);
@@ -53,27 +53,27 @@ final class EpochWatch implements Runnable {
 
     @Override
     public void run() {
-        new Parted(around.directory(), around.clock())
-                .look(around.node().nodeId())
-                .filter(parting -> parting.incarnation() > store.view().incarnation())
+        new ExclusionCheck(context.directory(), context.clock())
+                .check(context.node().nodeId())
+                .filter(recovery -> recovery.incarnation() > store.view().incarnation())
                 .ifPresent(this::tell);
     }
 
-    private void tell(Reach.Parting parting) {
+    private void tell(ReplicaPosition.ForcedRecovery recovery) {
         end.accept(
                 new Problem.Forbidden(
-                        "left_outside", words(parting, survivor(parting.survivor()))));
+                        "left_outside", words(recovery, survivor(recovery.survivor()))));
     }
 
-    private static String words(Reach.Parting parting, String survivor) {
+    private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {
         return ("Expected to be a member of this cluster, but a recovery on master %s began epoch"
                         + " %d at %s without this one. Nothing here was changed. 'covey quorum"
                         + " diverged' lists the changes that only this master has; then run 'covey"
                         + " leave --yes' and join again.")
                 .formatted(
                         survivor,
-                        parting.incarnation(),
-                        parting.at().truncatedTo(ChronoUnit.SECONDS));
+                        recovery.incarnation(),
+                        recovery.at().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Returns the survivor's name, or its address if the database is not loaded yet. */
@@ -86,7 +86,7 @@ final class EpochWatch implements Runnable {
     }
 
     private Optional<String> address(String node) {
-        return new KnownMasters(around.directory(), around.clock())
+        return new KnownMasters(context.directory(), context.clock())
                 .all().stream()
                         .filter(master -> master.id().equals(node))
                         .map(master -> master.https().host())

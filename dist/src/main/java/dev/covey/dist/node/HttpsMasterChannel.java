@@ -43,24 +43,24 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     /** A master that failed is asked last for this long. */
     private static final Duration FAILURE_MEMORY = Duration.ofSeconds(30);
 
-    private final Surroundings around;
-    private final Links links;
+    private final NodeContext context;
+    private final MasterLinks links;
     private final KnownMasters masters;
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
     private final Map<String, Long> failedAt = new ConcurrentHashMap<>();
 
-    HttpsMasterChannel(Surroundings around, Links links) {
-        this.around = around;
+    HttpsMasterChannel(NodeContext context, MasterLinks links) {
+        this.context = context;
         this.links = links;
-        this.masters = new KnownMasters(around.directory(), around.clock());
+        this.masters = new KnownMasters(context.directory(), context.clock());
     }
 
     @Override
     public Optional<byte[]> post(String path, byte[] json) {
-        long start = around.clock().nanos();
+        long start = context.clock().nanos();
         for (KnownMasters.Known master : candidates()) {
             Optional<byte[]> reply = attempt(master, path, json);
-            if (reply.isPresent() || around.clock().since(start).compareTo(LAST_ATTEMPT) > 0) {
+            if (reply.isPresent() || context.clock().since(start).compareTo(LAST_ATTEMPT) > 0) {
                 return reply;
             }
         }
@@ -77,13 +77,13 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
                         discard(id, client);
                     }
                 });
-        long now = around.clock().nanos();
+        long now = context.clock().nanos();
         failedAt.values().removeIf(at -> now - at > FAILURE_MEMORY.toNanos());
         Map<String, Long> failures = new HashMap<>(failedAt);
         ToLongFunction<KnownMasters.Known> sinceFailure =
                 master -> now - failures.getOrDefault(master.id(), now - FAILURE_MEMORY.toNanos());
         return all.stream()
-                .filter(master -> !master.id().equals(around.node().nodeId()))
+                .filter(master -> !master.id().equals(context.node().nodeId()))
                 .filter(master -> sinceFailure.applyAsLong(master) > PAUSE_AFTER_FAILURE.toNanos())
                 .sorted(Comparator.comparingLong(sinceFailure).reversed())
                 .toList();
@@ -111,7 +111,7 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
             return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
         } catch (IOException | ExecutionException | TimeoutException e) {
             LOG.debug("Master {} did not answer {}", master.id(), path, e);
-            failedAt.put(master.id(), around.clock().nanos());
+            failedAt.put(master.id(), context.clock().nanos());
             discard(master.id(), client);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -120,13 +120,13 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     }
 
     private HttpClient newClient(String master) {
-        Identity identity = around.identity();
-        var trust = new MasterTrustManager(identity::authorities, master::equals);
+        NodeKeyStore store = context.store();
+        var trust = new MasterTrustManager(store::authorities, master::equals);
         return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(new ReloadingKeyManager(identity.member()), trust))
+                .sslContext(TlsContexts.context(new ReloadingKeyManager(store.member()), trust))
                 .sslParameters(TlsContexts.clusterClient())
                 .version(HttpClient.Version.HTTP_2)
-                .executor(around.tasks()::deliver)
+                .executor(context.tasks()::deliver)
                 .build();
     }
 

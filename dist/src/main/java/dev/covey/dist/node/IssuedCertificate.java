@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Serves the masters' shared ACME certificate from the database, falling back to the cluster's
- * internal one. {@link #look} is not thread-safe.
+ * internal one. {@link #refresh} is not thread-safe.
  */
 final class IssuedCertificate {
 
@@ -34,7 +34,7 @@ final class IssuedCertificate {
     }
 
     /** Reloads the certificate if it changed in the database. */
-    void look() {
+    void refresh() {
         Optional<PublicCertificate> now = PublicCertificate.of(store.view());
         if (now.isPresent() && !now.equals(read)) {
             shown.swap(credentials(now.get()));

@@ -7,10 +7,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Lets root on this machine use the command line without logging in. */
 final class LocalAccess {
 
-    private final Surroundings around;
+    private final NodeContext context;
 
-    LocalAccess(Surroundings around) {
-        this.around = around;
+    LocalAccess(NodeContext context) {
+        this.context = context;
     }
 
     /** Writes where the API is and the token of this start; readable by root only. */
@@ -18,14 +18,14 @@ final class LocalAccess {
         ObjectNode local = Json.object();
         local.put("server", server());
         local.put("token", token);
-        local.put("caFile", around.directory().pki().resolve("authorities.crt").toString());
-        SecretFile.write(around.directory().local(), Json.bytes(local));
+        local.put("caFile", context.directory().pki().resolve("authorities.crt").toString());
+        SecretFile.write(context.directory().local(), Json.bytes(local));
     }
 
     /** Loopback unless this node listens on one address only. */
     String server() {
-        String listen = around.node().listen();
+        String listen = context.node().listen();
         boolean all = listen.equals("0.0.0.0") || listen.equals("::");
-        return "https://" + (all ? "127.0.0.1" : listen) + ":" + around.node().ports().https();
+        return "https://" + (all ? "127.0.0.1" : listen) + ":" + context.node().ports().https();
     }
 }

@@ -27,9 +27,9 @@ final class NodeProcess implements RunningNode {
     /** How often a starting node logs why it is not ready. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final Surroundings around;
-    private final Mastership mastership;
-    private final AgentPart agent;
+    private final NodeContext context;
+    private final NodeRoleManager manager;
+    private final AgentComponent agent;
     private final AtomicReference<@Nullable Problem> ended = new AtomicReference<>();
 
     NodeProcess(DataDirectory directory, NodeFile node, Path home) {
@@ -37,23 +37,23 @@ final class NodeProcess implements RunningNode {
         Clock clock = Clock.system();
         IdGenerator ids = IdGenerator.secure();
         TaskRunner tasks = new TaskRunner("node");
-        Identity identity = new Identity(directory, node, clock, ids);
-        around =
-                new Surroundings(
+        NodeKeyStore keyStore = new NodeKeyStore(directory, node, clock, ids);
+        context =
+                new NodeContext(
                         directory,
                         node,
-                        identity,
+                        keyStore,
                         clock,
                         ids,
                         tasks,
-                        new Images(directory, clock, tasks));
-        try (Closing closing = new Closing()) {
-            closing.add(tasks);
-            Links links = closing.add(new Links(around));
-            mastership = closing.add(new Mastership(around, links, home, this::end));
-            agent = closing.add(AgentPart.start(around, links, mastership, this::end));
-            mastership.accompany(agent);
-            closing.keep();
+                        new NodeImageStore(directory, clock, tasks));
+        try (CloseStack stack = new CloseStack()) {
+            stack.add(tasks);
+            MasterLinks links = stack.add(new MasterLinks(context));
+            manager = stack.add(new NodeRoleManager(context, links, home, this::end));
+            agent = stack.add(AgentComponent.start(context, links, manager, this::end));
+            manager.attachAgent(agent);
+            stack.keep();
         }
     }
 
@@ -69,16 +69,16 @@ final class NodeProcess implements RunningNode {
 
     @Override
     public void serve(Runnable whenReady, CountDownLatch end) {
-        long asked = around.clock().nanos();
+        long asked = context.clock().nanos();
         boolean told = false;
         while (end.getCount() > 0) {
             look();
             if (!told && ready()) {
                 told = true;
-                SecretFile.write(around.directory().ready(), ProcessHandle.current().pid() + "\n");
+                SecretFile.write(context.directory().ready(), ProcessHandle.current().pid() + "\n");
                 whenReady.run();
-            } else if (!told && around.clock().since(asked).compareTo(PATIENCE) > 0) {
-                asked = around.clock().nanos();
+            } else if (!told && context.clock().since(asked).compareTo(PATIENCE) > 0) {
+                asked = context.clock().nanos();
                 LOG.warn("not ready yet, still trying: {}", missing());
             }
             TaskRunner.pause(LOOK_AGAIN);
@@ -91,7 +91,7 @@ final class NodeProcess implements RunningNode {
     }
 
     private boolean isLed() {
-        return mastership.store().map(NodeProcess::led).orElse(true);
+        return manager.store().map(NodeProcess::led).orElse(true);
     }
 
     private static boolean led(EtcdStore store) {
@@ -101,15 +101,15 @@ final class NodeProcess implements RunningNode {
 
     private String missing() {
         return isLed()
-                ? agent.why()
-                : mastership
+                ? agent.notReadyReason()
+                : manager
                         .store()
                         .flatMap(EtcdStore::trouble)
                         .orElse("no master leads: is a majority of the masters running?");
     }
 
     private void look() {
-        mastership.look();
+        manager.reconcile();
         Problem why = ended.get();
         if (why != null) {
             throw new ProblemException(why);
@@ -118,11 +118,11 @@ final class NodeProcess implements RunningNode {
 
     @Override
     public void close() {
-        SecretFile.delete(around.directory().ready());
-        mastership.store().ifPresent(EtcdStore::resign);
-        mastership.closeProbes();
+        SecretFile.delete(context.directory().ready());
+        manager.store().ifPresent(EtcdStore::resign);
+        manager.closeProbes();
         agent.close();
-        mastership.close();
-        around.tasks().close();
+        manager.close();
+        context.tasks().close();
     }
 }

@@ -39,25 +39,25 @@ final class WorkerAcmeCertificate {
     /** ACME services allow only a few failures an hour. */
     private static final Duration RETRY = Duration.ofHours(1);
 
-    private final Surroundings around;
+    private final NodeContext context;
     private final Path inherited;
     private final Path own;
     private final Path account;
     private long notBefore;
     private Optional<String> warning = Optional.empty();
 
-    WorkerAcmeCertificate(Surroundings around) {
-        this.around = around;
-        this.inherited = around.directory().pki().resolve(INHERITED);
+    WorkerAcmeCertificate(NodeContext context) {
+        this.context = context;
+        this.inherited = context.directory().pki().resolve(INHERITED);
         this.own = inherited.resolveSibling("acme.pem");
         this.account = inherited.resolveSibling("acme-account.key");
-        this.notBefore = around.clock().nanos();
+        this.notBefore = context.clock().nanos();
     }
 
     /** Saves the masters' certificate on a master that is about to become a worker. */
-    static void inherit(Surroundings around, PublicCertificate shared, SecretSealer sealer) {
+    static void inherit(NodeContext context, PublicCertificate shared, SecretSealer sealer) {
         SecretFile.write(
-                around.directory().pki().resolve(INHERITED),
+                context.directory().pki().resolve(INHERITED),
                 shared.chain() + sealer.openText(PublicCertificate.ROW, shared.key()));
     }
 
@@ -79,8 +79,8 @@ final class WorkerAcmeCertificate {
         if (settings.isEmpty() || IpAddress.is(name)) {
             Stream.of(inherited, own).filter(Files::exists).forEach(SecretFile::delete);
             warning = Optional.empty();
-        } else if (isDue(name) && around.clock().nanos() - notBefore >= 0) {
-            notBefore = around.clock().nanos() + RETRY.toNanos();
+        } else if (isDue(name) && context.clock().nanos() - notBefore >= 0) {
+            notBefore = context.clock().nanos() + RETRY.toNanos();
             try {
                 SecretFile.write(own, order(settings.get(), name));
                 SecretFile.delete(inherited);
@@ -102,7 +102,7 @@ final class WorkerAcmeCertificate {
                 || load().map(TlsCredentials::certificate)
                         .filter(
                                 leaf ->
-                                        RenewalSchedule.due(leaf, around.clock())
+                                        RenewalSchedule.due(leaf, context.clock())
                                                 || !HostNames.cover(leaf, name))
                         .isPresent();
     }
@@ -118,16 +118,16 @@ final class WorkerAcmeCertificate {
         Function<String, Optional<String>> known = token -> Optional.ofNullable(answers.get(token));
         var listen =
                 new EmbeddedHttpServer.Listen(
-                        around.node().listen(),
-                        AnswerPort.HTTP,
+                        context.node().listen(),
+                        AcmeChallengeListener.HTTP,
                         Optional.empty(),
-                        AnswerPort.BOUNDS);
+                        AcmeChallengeListener.BOUNDS);
         try (EmbeddedHttpServer _ =
                 EmbeddedHttpServer.start(
                         listen,
-                        request -> AnswerPort.answer(request, known),
-                        around.clock(),
-                        around.tasks())) {
+                        request -> AcmeChallengeListener.answer(request, known),
+                        context.clock(),
+                        context.tasks())) {
             return new StandaloneOrder(settings, key, name).run(answers::put);
         }
     }

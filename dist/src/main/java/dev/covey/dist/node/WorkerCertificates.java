@@ -38,46 +38,46 @@ final class WorkerCertificates {
     /** A new public address or ACME setting takes effect within this time. */
     private static final Duration RENEW_AFTER = Duration.ofMinutes(10);
 
-    private final Surroundings around;
+    private final NodeContext context;
     private final MasterChannel masters;
     private final Path file;
     private final WorkerAcmeCertificate acme;
     private final ReloadableCredentials issued;
-    private final Optional<BoughtCertificate> bought;
+    private final Optional<ReloadingTlsCertificate> bought;
     private long dueAt;
 
-    WorkerCertificates(Surroundings around, MasterChannel masters) {
-        this.around = around;
+    WorkerCertificates(NodeContext context, MasterChannel masters) {
+        this.context = context;
         this.masters = masters;
-        this.file = around.directory().pki().resolve(FILE);
-        this.acme = new WorkerAcmeCertificate(around);
-        this.issued = new ReloadableCredentials(around.identity().member().current());
-        this.dueAt = around.clock().nanos();
+        this.file = context.directory().pki().resolve(FILE);
+        this.acme = new WorkerAcmeCertificate(context);
+        this.issued = new ReloadableCredentials(context.store().member().current());
+        this.dueAt = context.clock().nanos();
         load();
-        this.bought = BoughtCertificate.of(around.node(), issued);
+        this.bought = ReloadingTlsCertificate.of(context.node(), issued);
     }
 
     /**
      * Prepares the certificates on a master that is about to give up its keys, so that its first
      * handshake as a worker depends on no other node.
      */
-    static void inherit(Surroundings around, StoreView view) {
-        NodeFile node = around.node();
+    static void inherit(NodeContext context, StoreView view) {
+        NodeFile node = context.node();
         try {
-            MasterKeys keys = around.identity().masterKeys();
+            MasterKeys keys = context.store().masterKeys();
             CertificateTemplate order =
                     RelayCertificateOrder.of(
                             new Resources(view),
                             node.clusterId(),
                             node.nodeId(),
-                            around.identity().serverKey().publicKey());
+                            context.store().serverKey().publicKey());
             var chain =
-                    keys.authority().issue(order, around.clock().instant(), around.ids()::secret);
-            SecretFile.write(around.directory().pki().resolve(FILE), PemCodec.text(chain));
+                    keys.authority().issue(order, context.clock().instant(), context.ids()::secret);
+            SecretFile.write(context.directory().pki().resolve(FILE), PemCodec.text(chain));
             if (node.certificate().isEmpty() && !order.dnsNames().isEmpty()) {
-                SecretSealer sealer = new SecretSealer(keys.sealKeys(), around.ids()::secret);
+                SecretSealer sealer = new SecretSealer(keys.sealKeys(), context.ids()::secret);
                 PublicCertificate.of(view)
-                        .ifPresent(shared -> WorkerAcmeCertificate.inherit(around, shared, sealer));
+                        .ifPresent(shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
             }
         } catch (ProblemException e) {
             LOG.warn("Cannot prepare the certificate for subscription links: {}", e.getMessage());
@@ -86,14 +86,14 @@ final class WorkerCertificates {
 
     /** The credentials for clients that do not ask for the cluster's own. */
     ReloadableCredentials shown() {
-        return bought.map(BoughtCertificate::shown).orElse(issued);
+        return bought.map(ReloadingTlsCertificate::shown).orElse(issued);
     }
 
     /** Renews what is due, and reports what an operator must fix. Call it every few seconds. */
     void refresh(Consumer<List<String>> warnings) {
-        bought.ifPresent(BoughtCertificate::look);
-        if (around.clock().nanos() - dueAt >= 0) {
-            CertificateRequest request = CertificateRequest.of(around.identity().serverKey());
+        bought.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
+        if (context.clock().nanos() - dueAt >= 0) {
+            CertificateRequest request = CertificateRequest.of(context.store().serverKey());
             masters.call(RelayProtocol.CERTIFICATE, request, CertificateReply.class)
                     .ifPresent(this::accept);
             warnings.accept(acme.warning().stream().toList());
@@ -101,7 +101,7 @@ final class WorkerCertificates {
     }
 
     private void accept(CertificateReply reply) {
-        dueAt = around.clock().nanos() + RENEW_AFTER.toNanos();
+        dueAt = context.clock().nanos() + RENEW_AFTER.toNanos();
         SecretFile.write(file, reply.chain());
         try {
             acme.renew(reply.acme(), reply.publicAddress());
@@ -123,6 +123,6 @@ final class WorkerCertificates {
     private Optional<TlsCredentials> fromCluster() {
         return SecretFile.readText(file, PemCodec.MAX_LENGTH)
                 .map(PemCodec::certificates)
-                .map(chain -> new TlsCredentials(around.identity().serverKey().privateKey(), chain));
+                .map(chain -> new TlsCredentials(context.store().serverKey().privateKey(), chain));
     }
 }

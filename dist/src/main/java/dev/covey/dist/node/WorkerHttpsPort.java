@@ -29,49 +29,49 @@ final class WorkerHttpsPort implements AutoCloseable {
     private static final int MAX_COPIES = 20_000;
     private static final Duration REVOCATION_CHECK = Duration.ofSeconds(2);
 
-    private final Surroundings around;
-    private final AgentPart agent;
+    private final NodeContext context;
+    private final AgentComponent agent;
     private final HttpsMasterChannel masters;
     private final List<EmbeddedHttpServer> servers = new ArrayList<>();
 
     /** Starts to listen. If the port is taken, the node logs that and runs without it. */
-    WorkerHttpsPort(Surroundings node, Links links, AgentPart agent) {
-        this.around = node.with(node.node(), new TaskRunner("worker-https"));
+    WorkerHttpsPort(NodeContext node, MasterLinks links, AgentComponent agent) {
+        this.context = node.with(node.node(), new TaskRunner("worker-https"));
         this.agent = agent;
-        this.masters = new HttpsMasterChannel(around, links);
-        var relay = new SubscriptionRelay(masters, cache(around));
-        var certificates = new WorkerCertificates(around, masters);
-        var routes = new WorkerRoutes(relay::answer, new Probes(around, agent)::answer);
+        this.masters = new HttpsMasterChannel(context, links);
+        var relay = new SubscriptionRelay(masters, cache(context));
+        var certificates = new WorkerCertificates(context, masters);
+        var routes = new WorkerRoutes(relay::answer, new WorkerHealthEndpoints(context, agent)::answer);
         SSLContext tls =
                 TlsContexts.context(
-                        new ReloadingKeyManager(around.identity().member(), certificates.shown()),
-                        HttpsTrustManager.ofServers(around.identity()::authorities, around.clock()));
-        boolean listening = listen(around.node().listen(), tls, routes);
-        if (!listening || !around.node().within(port()).host().equals(LOOPBACK)) {
+                        new ReloadingKeyManager(context.store().member(), certificates.shown()),
+                        HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
+        boolean listening = listen(context.node().listen(), tls, routes);
+        if (!listening || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
             listen(LOOPBACK, tls, routes);
         }
-        around.tasks().every(REVOCATION_CHECK, relay::dropInvalidCopies);
-        around.tasks().every(BoughtCertificate.LOOK, () -> certificates.refresh(this::warn));
+        context.tasks().every(REVOCATION_CHECK, relay::dropInvalidCopies);
+        context.tasks().every(ReloadingTlsCertificate.LOOK, () -> certificates.refresh(this::warn));
     }
 
     /** Deletes the saved subscriptions. A master does not check them, so it must not keep them. */
-    static void deleteCopies(Surroundings around) {
-        cache(around).clear();
+    static void deleteCopies(NodeContext context) {
+        cache(context).clear();
     }
 
-    private static ProfileCache cache(Surroundings around) {
-        Path directory = around.directory().agent().resolve("subscriptions");
-        return new ProfileCache(directory, MAX_COPIES, around.clock(), around.ids()::secret);
+    private static ProfileCache cache(NodeContext context) {
+        Path directory = context.directory().agent().resolve("subscriptions");
+        return new ProfileCache(directory, MAX_COPIES, context.clock(), context.ids()::secret);
     }
 
     private int port() {
-        return around.node().ports().https();
+        return context.node().ports().https();
     }
 
     private boolean listen(String host, SSLContext tls, WorkerRoutes routes) {
         try {
             var listen = new EmbeddedHttpServer.Listen(host, port(), Optional.of(tls), HttpLimits.PUBLIC);
-            servers.add(EmbeddedHttpServer.start(listen, routes, around.clock(), around.tasks()));
+            servers.add(EmbeddedHttpServer.start(listen, routes, context.clock(), context.tasks()));
             return true;
         } catch (UncheckedIOException e) {
             LOG.warn(
@@ -92,7 +92,7 @@ final class WorkerHttpsPort implements AutoCloseable {
     public void close() {
         servers.forEach(EmbeddedHttpServer::close);
         masters.close();
-        around.tasks().close();
+        context.tasks().close();
         warn(List.of());
     }
 }

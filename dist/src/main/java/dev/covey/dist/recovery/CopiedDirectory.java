@@ -3,7 +3,7 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.dist.program.Home;
+import dev.covey.dist.program.InstallDirectory;
 import dev.covey.master.backup.archive.BackupArchive;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -32,7 +32,7 @@ public record CopiedDirectory(DataDirectory copy) {
                         .orElseThrow(() -> refused("it does not belong to a master"));
         try (DirectoryLock _ = copy.lock()) {
             OfflineStore.Contents survivor =
-                    new OfflineStore(Home.etcd(), node.nodeId()).read(copy.store());
+                    new OfflineStore(InstallDirectory.etcd(), node.nodeId()).read(copy.store());
             if (!survivor.voters().equals(Set.of(node.nodeId()))) {
                 throw refused(
                         "its master was one of several. Put it in the place of the data directory"

@@ -60,7 +60,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
         boolean one = ArchiveName.parse(last).isPresent();
         BackupTarget target = resolver.at(one ? from.substring(0, slash) : from, access);
         String name = one ? last : newest(target, from);
-        Path file = Files.createTempFile(there(near), ".covey-", ".backup");
+        Path file = Files.createTempFile(existingAncestor(near), ".covey-", ".backup");
         try {
             target.get(name, file);
             return new FetchedBackup(file, name, true);
@@ -71,7 +71,7 @@ public record FetchedBackup(Path file, String name, boolean fetched) implements 
     }
 
     /** Returns the closest existing ancestor directory. */
-    private static Path there(Path near) {
+    private static Path existingAncestor(Path near) {
         Path above = near.toAbsolutePath().getParent();
         while (above != null && !Files.isDirectory(above)) {
             above = above.getParent();

@@ -3,8 +3,8 @@ package dev.covey.dist.recovery;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.dist.contact.Epochs.Heard;
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.contact.EpochClient.EpochReply;
+import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public record PlanText(RecoveryPlan plan, Instant now) {
     }
 
     private void items(ArrayNode items) {
-        OwnCopy own = plan.own();
+        LocalReplica own = plan.own();
         ObjectNode self = items.addObject();
         self.put("name", plan.node().name()).put("id", plan.node().nodeId());
         self.put("self", true).put("answers", "is this one");
@@ -64,22 +64,22 @@ public record PlanText(RecoveryPlan plan, Instant now) {
     }
 
     private void other(ObjectNode item, RecoveryPlan.Other other) {
-        Candidate candidate = other.candidate();
-        item.put("name", candidate.name()).put("id", candidate.id()).put("self", false);
-        switch (other.heard()) {
-            case Heard.Answer(String _, Reach reach, OptionalLong stale) -> {
+        RecoveryPeer peer = other.candidate();
+        item.put("name", peer.name()).put("id", peer.id()).put("self", false);
+        switch (other.reply()) {
+            case EpochReply.Answer(String _, ReplicaPosition position, OptionalLong stale) -> {
                 item.put("answers", "yes");
-                item.put("revision", reach.revision());
-                time(item, reach.changedAt(), stale);
+                item.put("revision", position.revision());
+                time(item, position.changedAt(), stale);
             }
-            case Heard.Silence(String _, String why) -> item.put("answers", "no: " + why);
+            case EpochReply.NoAnswer(String _, String why) -> item.put("answers", "no: " + why);
         }
-        item.put("inbounds", candidate.inbounds());
+        item.put("inbounds", peer.inbounds());
         item.put(
                 "plan",
-                candidate.inbounds() == 0
+                peer.inbounds() == 0
                         ? "is left outside"
-                        : "is left outside, with %d inbounds".formatted(candidate.inbounds()));
+                        : "is left outside, with %d inbounds".formatted(peer.inbounds()));
     }
 
     private void time(ObjectNode item, Optional<Instant> changedAt, OptionalLong stale) {

@@ -1,7 +1,7 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.dist.contact.Epochs.Heard;
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.contact.EpochClient.EpochReply;
+import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.Problem;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param own the state of its replica
  * @param others the other members and their replies
  */
-public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
+public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) {
 
     /** The option that allows discarding changes that only another master has. */
     public static final String ACCEPT = "--accept-loss";
@@ -27,9 +27,9 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
     }
 
     /** Another member and its reply. */
-    record Other(Candidate candidate, Heard heard) {
-        Optional<Reach> reach() {
-            return heard instanceof Heard.Answer answer
+    record Other(RecoveryPeer candidate, EpochReply reply) {
+        Optional<ReplicaPosition> reach() {
+            return reply instanceof EpochReply.Answer answer
                     ? Optional.of(answer.reach())
                     : Optional.empty();
         }
@@ -70,13 +70,13 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                                         since(other.reach().orElseThrow()))));
     }
 
-    private boolean isAhead(Reach reach) {
-        return reach.incarnation() > own.incarnation();
+    private boolean isAhead(ReplicaPosition position) {
+        return position.incarnation() > own.incarnation();
     }
 
-    private String since(Reach reach) {
-        return reach.without(node.nodeId())
-                .map(parting -> ", since " + parting.at().truncatedTo(ChronoUnit.SECONDS))
+    private String since(ReplicaPosition position) {
+        return position.recoveryExcluding(node.nodeId())
+                .map(recovery -> ", since " + recovery.at().truncatedTo(ChronoUnit.SECONDS))
                 .orElse("");
     }
 
@@ -89,7 +89,7 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                     .formatted(node.name())));
         }
         return others.stream()
-                .filter(other -> other.reach().filter(Reach::quorum).isPresent())
+                .filter(other -> other.reach().filter(ReplicaPosition::quorum).isPresent())
                 .findFirst()
                 .map(
                         other ->
@@ -149,8 +149,8 @@ public record RecoveryPlan(NodeFile node, OwnCopy own, List<Other> others) {
                                                         ACCEPT)));
     }
 
-    private boolean hasMore(Reach reach) {
-        return reach.incarnation() == own.incarnation() && reach.revision() > own.revision();
+    private boolean hasMore(ReplicaPosition position) {
+        return position.incarnation() == own.incarnation() && position.revision() > own.revision();
     }
 
     /**

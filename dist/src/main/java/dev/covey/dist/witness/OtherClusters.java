@@ -42,11 +42,11 @@ public final class OtherClusters implements AutoCloseable {
     /** Starts the witnesses stored beside the primary node's data directory. */
     public static OtherClusters start(DataDirectory first, Path home) {
         OtherClusters others = new OtherClusters(first, home);
-        var _ = others.tasks.every(LOOK, others::look);
+        var _ = others.tasks.every(LOOK, others::startNewWitnesses);
         return others;
     }
 
-    private void look() {
+    private void startNewWitnesses() {
         List<DataDirectory> there = first.others();
         seen.retainAll(there.stream().map(DataDirectory::root).toList());
         for (DataDirectory each : there) {

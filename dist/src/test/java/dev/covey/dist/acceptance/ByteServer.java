@@ -31,7 +31,7 @@ public final class ByteServer {
     static final int END = 1;
 
     private static final int BLOCK = 64 * 1024;
-    private static final int LONGEST_REQUEST = 8 * 1024;
+    private static final int MAX_REQUEST = 8 * 1024;
     private static final Map<String, AtomicLong> COUNTS = new ConcurrentHashMap<>();
 
     private static final CountDownLatch RELEASED = new CountDownLatch(1);
@@ -122,7 +122,7 @@ public final class ByteServer {
         StringBuilder text = new StringBuilder();
         while (text.indexOf("\r\n\r\n") < 0) {
             int b = in.read();
-            if (b < 0 || text.length() > LONGEST_REQUEST) {
+            if (b < 0 || text.length() > MAX_REQUEST) {
                 throw new IOException("no request");
             }
             count.incrementAndGet();

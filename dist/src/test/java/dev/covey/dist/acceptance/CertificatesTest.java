@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -35,11 +35,11 @@ final class CertificatesTest {
     /** What happens to four machines. */
     private static final class Told {
         private final SharedCluster cluster;
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
-        private final Host three;
-        private final Host four;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost three;
+        private final LabHost four;
 
         Told(SharedCluster cluster) {
             this.cluster = cluster;
@@ -76,10 +76,10 @@ final class CertificatesTest {
         }
 
         /** It knows the old authority only, and the others believe that one no longer. */
-        private void whoWasAwayComesBack(Running third) {
+        private void whoWasAwayComesBack(RunningProcess third) {
             third.signal("KILL");
             third.await(SHORT);
-            until("it is missed", () -> Machines.asked(one, "nodes").toString().contains("Lost"));
+            until("it is missed", () -> TestMachines.asked(one, "nodes").toString().contains("Lost"));
             machines.covey(one, "cert rotate --ca");
             cluster.start(three, "server");
             until("three vote again", () -> votes() == 3);
@@ -97,7 +97,7 @@ final class CertificatesTest {
         /** A stranger who has the worker's key holds a connection to each port of each master. */
         private void nothingStaysOpen() {
             four.run("cp %s/pki/node.crt %1$s/pki/node.key /root".formatted(DATA));
-            for (Host master : List.of(one, two, three)) {
+            for (LabHost master : List.of(one, two, three)) {
                 for (int port : new int[] {8443, 8444, 8445}) {
                     hold(master, port);
                 }
@@ -116,7 +116,7 @@ final class CertificatesTest {
         }
 
         /** As far as each protocol wants it, so that it is not ended for want of a word. */
-        private void hold(Host master, int port) {
+        private void hold(LabHost master, int port) {
             String words =
                     port == 8443
                             ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
@@ -151,7 +151,7 @@ final class CertificatesTest {
         }
 
         private int votes() {
-            return Machines.asked(one, "masters").at("/quorum/reached").asInt();
+            return TestMachines.asked(one, "masters").at("/quorum/reached").asInt();
         }
 
         private JsonNode json(String command) {
@@ -161,7 +161,7 @@ final class CertificatesTest {
         /** Agents' sessions and Raft's connections, by their ends. */
         private Set<String> lines() {
             Set<String> all = new TreeSet<>();
-            for (Host master : List.of(one, two, three)) {
+            for (LabHost master : List.of(one, two, three)) {
                 String found =
                         master.run(
                                 "ss -Htn state established '( sport = :8444 or sport = :8445 )' |"

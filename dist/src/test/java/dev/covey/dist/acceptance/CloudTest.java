@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.covey.dist.lab.Local;
+import dev.covey.dist.lab.LocalTestNode;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ final class CloudTest {
     @Test
     void aClusterLivesInACloudAndLeavesNothingBehind(@TempDir Path folder) {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
-        try (Local covey = new Local(folder)) {
+        try (LocalTestNode covey = new LocalTestNode(folder)) {
             covey.start("create lab --no-worker");
             covey.run("cloud add north --network backend --public-network public");
             covey.run(
@@ -65,8 +65,8 @@ final class CloudTest {
     @Test
     void workersOfAVpnAreServersThatJoinByThemselves(@TempDir Path master, @TempDir Path worker) {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
-        try (Local covey = new Local(master);
-                Local server = new Local(worker)) {
+        try (LocalTestNode covey = new LocalTestNode(master);
+                LocalTestNode server = new LocalTestNode(worker)) {
             covey.start("create lab --no-worker");
             covey.run("cloud add north --network backend --public-network public");
             covey.run("route create pool");
@@ -120,15 +120,15 @@ final class CloudTest {
         }
     }
 
-    private static JsonNode shop(Local covey) {
+    private static JsonNode shop(LocalTestNode covey) {
         return Json.readTree(Json.utf8(covey.run("cluster show shop -o json"))).path("elastic");
     }
 
-    private static String anInstance(Local covey) {
+    private static String anInstance(LocalTestNode covey) {
         return shop(covey).at("/instances/0/name").asString("");
     }
 
-    private static List<String> images(Local covey) {
+    private static List<String> images(LocalTestNode covey) {
         return shop(covey)
                 .path("instances")
                 .valueStream()

@@ -2,7 +2,7 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.covey.dist.lab.Lab;
+import dev.covey.dist.lab.NamespaceLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +12,9 @@ final class ClusterOnHostsTest {
     @Test
     @Tag("acceptance")
     void trafficFlowsThroughTheLossOfMastersAndTheRebootOfAWorker() {
-        try (Lab lab = Lab.open()) {
-            Cluster cluster = new Cluster(new Machines(lab));
-            assertThatCode(new Story(cluster)::tell)
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            VpnTestCluster cluster = new VpnTestCluster(new TestMachines(lab));
+            assertThatCode(new VpnScenario(cluster)::tell)
                     .as(cluster::outputs)
                     .doesNotThrowAnyException();
         }

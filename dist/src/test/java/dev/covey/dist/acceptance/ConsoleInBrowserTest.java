@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,21 +35,21 @@ final class ConsoleInBrowserTest {
 
     @Test
     void aClusterIsRunInARealBrowser() {
-        String node = Machines.program("node", "COVEY_NODE");
+        String node = TestMachines.program("node", "COVEY_NODE");
         String chromium =
-                Machines.onPath("chromium-headless-shell")
+                TestMachines.onPath("chromium-headless-shell")
                         .filter(_ -> System.getenv("CHROMIUM") == null)
-                        .orElseGet(() -> Machines.program("chromium", "CHROMIUM"));
+                        .orElseGet(() -> TestMachines.program("chromium", "CHROMIUM"));
         Path playwright = console.resolve("node_modules/@playwright/test/cli.js");
         Assumptions.assumeTrue(
                 Files.exists(playwright), "needs the console's packages: ./dev test installs them");
-        try (Lab lab = Lab.open()) {
-            Machines machines = new Machines(lab);
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            TestMachines machines = new TestMachines(lab);
             Map<String, String> told = cluster(machines);
             told.put("CHROMIUM", chromium);
             told.put("COVEY_TEST_RESULTS", "/root/results");
-            Host browser = machines.host("browser", 30);
-            Running story =
+            LabHost browser = machines.host("browser", 30);
+            RunningProcess story =
                     browser.start(
                             "story",
                             "env %s %s %s test -c %s"
@@ -65,15 +65,15 @@ final class ConsoleInBrowserTest {
     }
 
     /** Starts a cluster on one host and a bare server on another; returns what the story needs. */
-    private static Map<String, String> cluster(Machines machines) {
-        Host one = machines.host("one", 1);
-        Host two = machines.host("two", 2);
-        Host site = machines.host("site", 20);
+    private static Map<String, String> cluster(TestMachines machines) {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        LabHost site = machines.host("site", 20);
         machines.startSite(site, 443);
         machines.startSite(site, 444);
         two.run("echo root:" + ROOT_PASSWORD + " | chpasswd");
         machines.startSshd(two, "");
-        Running up = machines.start(one, "up", "up --masquerade " + SITE);
+        RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
         Awaitility.await("the cluster is up")
                 .atMost(SOON)
                 .until(() -> up.output().contains("Ports to open"));
@@ -90,7 +90,7 @@ final class ConsoleInBrowserTest {
         return told;
     }
 
-    private static String hostKey(Host host) {
+    private static String hostKey(LabHost host) {
         return host.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2").strip();
     }
 

@@ -2,7 +2,7 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.LabHost;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -24,20 +24,20 @@ import tools.jackson.databind.JsonNode;
  */
 final class CountingWriter {
 
-    private final List<Host> hosts;
+    private final List<LabHost> hosts;
     private final String token;
     private final long firstGeneration;
     private final AtomicLong acknowledged = new AtomicLong();
     private int next;
 
-    CountingWriter(List<Host> hosts, String token) {
+    CountingWriter(List<LabHost> hosts, String token) {
         this.hosts = hosts;
         this.token = token;
         this.firstGeneration = cluster(hosts.getFirst()).path("generation").asLong();
     }
 
-    private static JsonNode cluster(Host host) {
-        return Machines.answer(host, "/v1/clusters/self");
+    private static JsonNode cluster(LabHost host) {
+        return TestMachines.answer(host, "/v1/clusters/self");
     }
 
     long acknowledged() {
@@ -79,7 +79,7 @@ final class CountingWriter {
     }
 
     /** Checks the first answer of a master that is not marked as stale. */
-    void verify(Host master) {
+    void verify(LabHost master) {
         long atLeast = acknowledged.get();
         JsonNode cluster =
                 Awaitility.await(master.name() + " has a quorum")

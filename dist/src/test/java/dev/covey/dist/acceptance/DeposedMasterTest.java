@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -25,15 +25,15 @@ final class DeposedMasterTest {
     }
 
     private static void tell(SharedCluster cluster) {
-        Machines machines = cluster.machines;
-        Host old = cluster.one;
-        Host other = cluster.two;
+        TestMachines machines = cluster.machines;
+        LabHost old = cluster.one;
+        LabHost other = cluster.two;
         String epoch = epoch(machines, other);
         String token = token(old);
 
         cluster.process(old).signal("STOP");
         // It takes this in as soon as it runs again, still in the belief that it leads.
-        Running late = old.start("late", post(token, "late"));
+        RunningProcess late = old.start("late", post(token, "late"));
         until("another is active", () -> cluster.masters().stream().anyMatch(h -> reigns(h, old)));
         until("it writes", () -> machines.writes(other, "meanwhile"));
         cluster.process(old).signal("CONT");
@@ -42,7 +42,7 @@ final class DeposedMasterTest {
         until("the old one stands by", () -> standsBy(old));
         String status = late.output().strip();
         assertThat(status).as("the late write").matches(".*(201|409|5\\d\\d)");
-        for (Host host : cluster.masters()) {
+        for (LabHost host : cluster.masters()) {
             until(
                     "all know the same",
                     () -> machines.covey(host, "route list").contains("meanwhile"));
@@ -62,32 +62,32 @@ final class DeposedMasterTest {
                 + " -d '{\"name\":\"%s\"}'".formatted(name);
     }
 
-    private static String token(Host host) {
+    private static String token(LabHost host) {
         return Json.readTree(Json.utf8(host.run("cat /var/lib/covey/run/local.json")))
                 .path("token")
                 .asString();
     }
 
-    private static boolean reigns(Host host, Host old) {
+    private static boolean reigns(LabHost host, LabHost old) {
         return !host.equals(old) && active(host);
     }
 
-    private static boolean active(Host host) {
+    private static boolean active(LabHost host) {
         return host.exitOf(SHORT, "curl -fsk -m 5 https://127.0.0.1:8443/readyz?active=true") == 0;
     }
 
-    private static boolean standsBy(Host host) {
+    private static boolean standsBy(LabHost host) {
         String answer = host.tried(SHORT, "curl -sk -m 5 https://127.0.0.1:8443/readyz");
         return answer.contains("\"role\":\"standby\"") && answer.contains("\"quorum\":true");
     }
 
-    private static String masters(Machines machines, Host host) {
+    private static String masters(TestMachines machines, LabHost host) {
         return Json.readTree(Json.utf8(machines.covey(host, "status -o json")))
                 .path("masters")
                 .toString();
     }
 
-    private static String epoch(Machines machines, Host host) {
+    private static String epoch(TestMachines machines, LabHost host) {
         return Json.readTree(Json.utf8(masters(machines, host))).path("epoch").asString();
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.LabHost;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,20 +17,20 @@ final class DockerTest {
 
     @Test
     void dockerRunsInstancesAsWell() {
-        String engine = Machines.program("dockerd", "COVEY_DOCKERD");
-        Machines.play(machines -> tell(machines, machines.host("one", 1), engine));
+        String engine = TestMachines.program("dockerd", "COVEY_DOCKERD");
+        TestMachines.play(machines -> tell(machines, machines.host("one", 1), engine));
     }
 
-    private static void tell(Machines machines, Host one, String engine) {
-        Podman.prepare(one);
+    private static void tell(TestMachines machines, LabHost one, String engine) {
+        PodmanSetup.prepare(one);
         one.start(
                 "docker",
                 engine
                         + " --storage-driver vfs --exec-opt native.cgroupdriver=cgroupfs"
                         + " --default-ulimit nofile=4096:4096 --default-ulimit nproc=4096:4096");
         until("Docker listens", () -> one.exitOf(SHORT, "test -S /run/docker.sock") == 0);
-        Machines.ready(one, machines.start(one, "first", "create lab"));
-        Podman.image(one, "/root/web.tar");
+        TestMachines.ready(one, machines.start(one, "first", "create lab"));
+        PodmanSetup.image(one, "/root/web.tar");
         machines.covey(one, "image import web /root/web.tar");
         machines.covey(one, "flavor create small --cpu 0.5 --memory 64MiB");
         machines.covey(one, "network create back");
@@ -60,11 +60,11 @@ final class DockerTest {
                                 && one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
     }
 
-    private static long containers(Host one) {
+    private static long containers(LabHost one) {
         return one.run("ls /var/lib/docker/containers").lines().count();
     }
 
-    private static void create(Machines machines, Host one, String name, int port) {
+    private static void create(TestMachines machines, LabHost one, String name, int port) {
         machines.covey(
                 one,
                 ("instance create %s --image web --flavor small --network back --port %d:80"

@@ -1,12 +1,12 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.App;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
-import dev.covey.dist.lab.Shell;
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
+import dev.covey.dist.lab.ShellRunner;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -25,8 +25,8 @@ final class DoctorOnHostsTest {
 
     private static final class Scenario {
         private final SharedCluster cluster;
-        private final Machines machines;
-        private final Host worker;
+        private final TestMachines machines;
+        private final LabHost worker;
 
         Scenario(SharedCluster cluster) {
             this.cluster = cluster;
@@ -36,14 +36,14 @@ final class DoctorOnHostsTest {
 
         void run() {
             String join = "join " + machines.value(cluster.one, "join-info");
-            Running process =
-                    Machines.ready(
+            RunningProcess process =
+                    TestMachines.ready(
                             worker,
                             worker.start(
                                     "node",
                                     "env "
                                             + machines.command(join)
-                                                    .replace(App.IGNORE_PAUSES, "")));
+                                                    .replace(BuiltProgram.IGNORE_PAUSES, "")));
             assertThat(machines.covey(worker, join)).contains("as 'work' already");
             assertThat(awaitOutput(worker, "nodes -o json", "three", "Ready"))
                     .doesNotContain("keyPin", "labels");
@@ -56,13 +56,13 @@ final class DoctorOnHostsTest {
         }
 
         private void aCopyIsRefused() {
-            Host copy = machines.host("copy", 42);
-            Shell.must(
+            LabHost copy = machines.host("copy", 42);
+            ShellRunner.must(
                     "cp",
                     "-a",
                     worker.written("/var/lib/covey").toString(),
                     copy.path("/var/lib").toString());
-            Running process = machines.start(copy, "node", "server");
+            RunningProcess process = machines.start(copy, "node", "server");
             until("the copy is told", () -> process.output().contains("--leave-current"));
             assertThat(awaitOutput(copy, "doctor", "'work' already runs on another machine"))
                     .doesNotContain("readdress");
@@ -71,7 +71,7 @@ final class DoctorOnHostsTest {
             copy.powerOff();
         }
 
-        private void aPauseAndAFullDiskAreReported(Running process) {
+        private void aPauseAndAFullDiskAreReported(RunningProcess process) {
             process.signal("STOP");
             // Only the directory that the monitor measures is full; the database goes on.
             cluster.three.run("mount -t tmpfs -o size=1m full /var/lib/covey/agent");
@@ -85,7 +85,7 @@ final class DoctorOnHostsTest {
         }
 
         private void mastersBehindFirewallsHaveNoLeader() {
-            for (Host master : cluster.masters()) {
+            for (LabHost master : cluster.masters()) {
                 master.run(
                         "nft 'add table inet t; add chain inet t in { type filter hook input"
                             + " priority 0; }; add rule inet t in iif != lo tcp dport 8445 drop'");
@@ -104,7 +104,7 @@ final class DoctorOnHostsTest {
             awaitOutput(worker, "status", "unknown (no master answers", "this machine is cut off");
         }
 
-        private String awaitOutput(Host host, String command, String... expected) {
+        private String awaitOutput(LabHost host, String command, String... expected) {
             return Awaitility.await(command + " on " + host.name())
                     .atMost(Duration.ofMinutes(3))
                     .pollInSameThread()

@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class DocumentedCommandsTest {
     @Test
     void everyBlockOfEveryDocumentSaysWhatItIs() throws IOException {
         for (Path document : documents()) {
-            for (Fence fence : Fence.of(document)) {
+            for (FencedCodeBlock fence : FencedCodeBlock.of(document)) {
                 assertThat(fence.language())
                         .as(fence.place() + ": the language of a block")
                         .isIn("sh", "console", "text", "json", "yaml");
@@ -51,9 +51,9 @@ final class DocumentedCommandsTest {
     @Test
     void everyRowOfAComparisonIsRunOrShownByATest() throws IOException {
         for (Path document : comparisons()) {
-            List<Comparison> rows = Comparison.of(document);
+            List<ComparisonRow> rows = ComparisonRow.of(document);
             assertThat(rows).as(document.toString()).hasSizeGreaterThan(10);
-            for (Comparison row : rows) {
+            for (ComparisonRow row : rows) {
                 assertThat(row.shownBy())
                         .as(document + ": " + row)
                         .allSatisfy(test -> assertThat(source(test)).exists());
@@ -84,16 +84,16 @@ final class DocumentedCommandsTest {
     @Test
     @Tag("acceptance")
     void everyCommandDoesWhatItsDocumentSays() throws IOException {
-        List<Fence> run = new ArrayList<>();
+        List<FencedCodeBlock> run = new ArrayList<>();
         for (Path document : documents()) {
-            Fence.of(document).stream().filter(Fence::run).forEach(run::add);
+            FencedCodeBlock.of(document).stream().filter(FencedCodeBlock::run).forEach(run::add);
         }
-        try (Lab lab = Lab.open()) {
+        try (NamespaceLab lab = NamespaceLab.open()) {
             Stage stage = new Stage(lab);
             List<String> wrong = new ArrayList<>();
             run.stream().filter(f -> !f.has("last")).forEach(f -> tried(stage, f, wrong));
             for (Path document : comparisons()) {
-                Comparison.of(document).stream()
+                ComparisonRow.of(document).stream()
                         .flatMap(row -> row.commands().stream())
                         .forEach(command -> stage.compare(command, wrong));
             }
@@ -103,7 +103,7 @@ final class DocumentedCommandsTest {
     }
 
     /** One wrong document does not hide the next; without a cluster there is no next. */
-    private static void tried(Stage stage, Fence fence, List<String> wrong) {
+    private static void tried(Stage stage, FencedCodeBlock fence, List<String> wrong) {
         try {
             stage.play(fence);
         } catch (AssertionError e) {
@@ -116,13 +116,13 @@ final class DocumentedCommandsTest {
 
     /** The machines that the documents speak of. */
     private static final class Stage {
-        private final Machines machines;
-        private final Map<String, Host> hosts = new LinkedHashMap<>();
+        private final TestMachines machines;
+        private final Map<String, LabHost> hosts = new LinkedHashMap<>();
 
-        Stage(Lab lab) {
-            machines = new Machines(lab);
-            Host one = host("one", 1);
-            Host frankfurt = host("frankfurt", 7);
+        Stage(NamespaceLab lab) {
+            machines = new TestMachines(lab);
+            LabHost one = host("one", 1);
+            LabHost frankfurt = host("frankfurt", 7);
             host("bare", 9);
             machines.startSite(machines.host("site", 20), 443);
             one.run("ip addr add 203.0.113.1/24 dev eth0");
@@ -134,15 +134,15 @@ final class DocumentedCommandsTest {
             }
         }
 
-        private Host host(String name, int number) {
-            Host host = machines.host(name, number);
+        private LabHost host(String name, int number) {
+            LabHost host = machines.host(name, number);
             host.run("echo '10.77.0.20 www.example.org www.example.net' >> /etc/hosts");
             host.run("echo '10.77.0.1 vpn.example.org' >> /etc/hosts");
             hosts.put(name, host);
             return host;
         }
 
-        private Host at(String name) {
+        private LabHost at(String name) {
             return Objects.requireNonNull(hosts.get(name), () -> "no host " + name);
         }
 
@@ -158,20 +158,20 @@ final class DocumentedCommandsTest {
                     .formatted(machines.command("\"$@\""));
         }
 
-        void play(Fence fence) {
-            Host host = at(fence.host());
+        void play(FencedCodeBlock fence) {
+            LabHost host = at(fence.host());
             if (fence.has("background")) {
                 start(fence, host);
                 return;
             }
-            for (Fence.Shown shown : fence.shown()) {
+            for (FencedCodeBlock.Shown shown : fence.shown()) {
                 String said = host.tried(BOUND, script(fence, shown.command()));
                 assertThat(said.strip())
                         .as(fence.place() + "\n" + shown.command() + "\nsaid\n" + said)
                         .endsWith(END + fence.exit());
                 int from = 0;
                 for (String line : shown.answer()) {
-                    var found = Fence.shape(line).matcher(said);
+                    var found = FencedCodeBlock.shape(line).matcher(said);
                     assertThat(found.find(from))
                             .as(fence.place() + " shows\n" + line + "\nbut it said\n" + said)
                             .isTrue();
@@ -195,9 +195,9 @@ final class DocumentedCommandsTest {
             }
         }
 
-        private void start(Fence fence, Host host) {
+        private void start(FencedCodeBlock fence, LabHost host) {
             String command = String.join(" && ", fence.body());
-            Running running = host.start("background", "bash -c 'cd ~/covey && " + command + "'");
+            RunningProcess running = host.start("background", "bash -c 'cd ~/covey && " + command + "'");
             Awaitility.await(fence.place())
                     .atMost(READY)
                     .until(() -> !running.alive() || running.output().contains("Ctrl-C to stop"));
@@ -205,7 +205,7 @@ final class DocumentedCommandsTest {
         }
 
         /** Every command of a script must succeed; the locale is the poorest that there is. */
-        private String script(Fence fence, String command) {
+        private String script(FencedCodeBlock fence, String command) {
             String join =
                     fence.host().equals("bare")
                             ? "export JOIN='%s'\n".formatted(machines.value(at("one"), "join-info"))

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +23,8 @@ final class ElasticTest {
 
     @Test
     void notOneRequestFailsWhateverBecomesOfItsInstances() {
-        Machines.needPodman();
-        Machines.play(
+        TestMachines.needPodman();
+        TestMachines.play(
                 machines -> {
                     new Story(machines).tell();
                 });
@@ -33,27 +33,27 @@ final class ElasticTest {
     private static final class Story {
         private static final int CLIENTS = 3;
 
-        private final Machines machines;
-        private final Host master;
-        private final Host one;
-        private final Host two;
-        private final List<Running> clients = new ArrayList<>();
+        private final TestMachines machines;
+        private final LabHost master;
+        private final LabHost one;
+        private final LabHost two;
+        private final List<RunningProcess> clients = new ArrayList<>();
 
-        Story(Machines machines) {
+        Story(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             one = machines.host("one", 2);
             two = machines.host("two", 3);
-            Podman.prepare(one);
-            Podman.prepare(two);
+            PodmanSetup.prepare(one);
+            PodmanSetup.prepare(two);
         }
 
         void tell() {
-            Machines.ready(master, machines.start(master, "first", "create lab --no-worker"));
-            Podman.image(master, "/root/web.tar");
+            TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+            PodmanSetup.image(master, "/root/web.tar");
             image("first");
             image("second");
-            Podman.jumpImage(master, "/root/jump.tar");
+            PodmanSetup.jumpImage(master, "/root/jump.tar");
             machines.covey(master, "image import jump /root/jump.tar");
             master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
             machines.covey(master, "keypair create ops --public-key /root/key.pub");
@@ -64,7 +64,7 @@ final class ElasticTest {
             refusesWhatCannotBe();
             until(
                     "the workers say what they have",
-                    () -> Machines.asked(master, "nodes").toString().contains("Ready"));
+                    () -> TestMachines.asked(master, "nodes").toString().contains("Ready"));
             assertThat(
                             machines.covey(
                                     master,
@@ -104,7 +104,7 @@ final class ElasticTest {
         }
 
         private void aGuestLeavesTheWorkerWhereItsPortIsTaken() {
-            Running foreign = one.start("foreign", "busybox httpd -f -p 8100 -h /usr/share");
+            RunningProcess foreign = one.start("foreign", "busybox httpd -f -p 8100 -h /usr/share");
             until(
                     "the port is taken",
                     () -> one.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8100/") == 0);
@@ -156,7 +156,7 @@ final class ElasticTest {
             String add = "cluster domain add web www.example.org ";
             assertThat(machines.tried(master, add)).contains("agree");
             machines.covey(master, add + "--cert /root/www.crt --key /root/www.key");
-            for (Host worker : List.of(one, two)) {
+            for (LabHost worker : List.of(one, two)) {
                 until(
                         worker.name() + " serves it by TLS",
                         () ->
@@ -169,27 +169,27 @@ final class ElasticTest {
         }
 
         private void image(String version) {
-            Podman.site(master, version);
+            PodmanSetup.site(master, version);
             machines.covey(master, "image import %1$s /root/%1$s.tar".formatted(version));
         }
 
-        private void joined(Host host) {
+        private void joined(LabHost host) {
             String string = machines.value(master, "join-info --role worker");
             String join = "join --node-name %s %s".formatted(host.name(), string);
-            Machines.ready(host, machines.start(host, "join", join));
+            TestMachines.ready(host, machines.start(host, "join", join));
         }
 
-        private static String asked(Host worker, String path) {
+        private static String asked(LabHost worker, String path) {
             return worker.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8000/" + path).strip();
         }
 
         private JsonNode web() {
-            return Machines.answer(master, "/v1/clusters")
+            return TestMachines.answer(master, "/v1/clusters")
                     .path("items")
                     .valueStream()
                     .filter(cluster -> cluster.path("name").asString("").equals("web"))
                     .map(cluster -> "/v1/clusters/web/" + cluster.path("id").asString())
-                    .map(path -> Machines.answer(master, path).path("elastic"))
+                    .map(path -> TestMachines.answer(master, path).path("elastic"))
                     .findFirst()
                     .orElseThrow();
         }

@@ -1,9 +1,9 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.LabHost;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,40 +16,40 @@ final class ElasticVpnTest {
 
     @Test
     void itsWorkersComeAndGoWhileUsersAreServed() {
-        Machines.needPodman();
-        String app = Machines.program("sing-box", "COVEY_SING_BOX");
-        Machines.play(machines -> new Town(machines).tell(app));
+        TestMachines.needPodman();
+        String app = TestMachines.program("sing-box", "COVEY_SING_BOX");
+        TestMachines.play(machines -> new Town(machines).tell(app));
     }
 
     private static final class Town {
 
-        private final Machines machines;
-        private final Host master;
-        private final Host worker;
-        private final Host user;
-        private final Host later;
+        private final TestMachines machines;
+        private final LabHost master;
+        private final LabHost worker;
+        private final LabHost user;
+        private final LabHost later;
 
-        Town(Machines machines) {
+        Town(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             worker = machines.host("worker", 2);
             user = machines.host("user", 30);
             later = machines.host("later", 31);
-            Podman.prepare(worker);
+            PodmanSetup.prepare(worker);
             machines.startSite(machines.host("site", 20), 443);
-            Host web = machines.host("web", 21);
+            LabHost web = machines.host("web", 21);
             web.address("11.77.0.21/24");
             worker.route("11.77.0.0/24 dev eth0");
             machines.startWeb(web);
         }
 
         void tell(String app) {
-            Machines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+            TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             String string = machines.value(master, "join-info --role worker");
-            Machines.ready(
+            TestMachines.ready(
                     worker, machines.start(worker, "join", "join --node-name worker " + string));
-            String xray = Machines.program("xray", "COVEY_XRAY");
-            Podman.serverImage(master, "/root/server.tar", xray);
+            String xray = TestMachines.program("xray", "COVEY_XRAY");
+            PodmanSetup.serverImage(master, "/root/server.tar", xray);
             machines.covey(master, "image import server /root/server.tar");
             machines.covey(master, "flavor create node --cpu 1 --memory 700MiB");
             machines.covey(master, "route create pool");
@@ -60,7 +60,7 @@ final class ElasticVpnTest {
                             + " --vpn-route pool --no-wait --masquerade "
                             + SITE);
             until("the first serves", () -> live() == 1);
-            Subscriber anna = new Subscriber(user, machines.value(master, "user link anna"));
+            VpnSubscriber anna = new VpnSubscriber(user, machines.value(master, "user link anna"));
             assertThat(anna.worker()).as("where the instance is reached").isEqualTo("10.77.0.2");
             anna.start(app);
             until("a user is served", () -> anna.downloads(1_000_000));
@@ -68,7 +68,7 @@ final class ElasticVpnTest {
             until("another has joined", () -> live() == 2);
             machines.covey(master, "cluster scale crowd 1");
             until("one has left", () -> nodes() == 3 && live() == 1);
-            Subscriber late = new Subscriber(later, machines.value(master, "user link anna"));
+            VpnSubscriber late = new VpnSubscriber(later, machines.value(master, "user link anna"));
             late.start(app);
             until("who stays serves", () -> late.downloads(1_000_000));
             machines.covey(master, "cluster delete crowd --yes");
@@ -76,11 +76,11 @@ final class ElasticVpnTest {
         }
 
         private int live() {
-            return Machines.asked(master, "routes").at("/items/0/status/live").asInt(-1);
+            return TestMachines.asked(master, "routes").at("/items/0/status/live").asInt(-1);
         }
 
         private int nodes() {
-            return Machines.asked(master, "nodes").path("items").size();
+            return TestMachines.asked(master, "nodes").path("items").size();
         }
     }
 }

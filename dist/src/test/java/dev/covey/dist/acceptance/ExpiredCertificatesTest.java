@@ -2,10 +2,10 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
-import dev.covey.dist.lab.Wall;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
+import dev.covey.dist.lab.FakeWallClock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -37,8 +37,8 @@ final class ExpiredCertificatesTest {
     }
 
     private static void tell(Consumer<Story> chapters) {
-        Wall then = Wall.shifted("-40d");
-        try (Lab lab = Lab.open()) {
+        FakeWallClock then = FakeWallClock.shifted("-40d");
+        try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab, then);
             try {
                 chapters.accept(story);
@@ -49,15 +49,15 @@ final class ExpiredCertificatesTest {
     }
 
     private static final class Story {
-        private final Machines machines;
-        private final Wall then;
-        private final Host one;
-        private final Host two;
-        private final Host three;
+        private final TestMachines machines;
+        private final FakeWallClock then;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost three;
 
-        Story(Lab lab, Wall then) {
+        Story(NamespaceLab lab, FakeWallClock then) {
             this.then = then;
-            machines = new Machines(lab);
+            machines = new TestMachines(lab);
             one = host("one", 1);
             two = host("two", 2);
             three = host("three", 3);
@@ -65,9 +65,9 @@ final class ExpiredCertificatesTest {
 
         void oneMaster() {
             machines.startSite(machines.host("site", 20), 443);
-            Running up = started(one, "up --masquerade " + SITE);
-            Running worker = joined(two, "worker");
-            Running gone = joined(three, "worker");
+            RunningProcess up = started(one, "up --masquerade " + SITE);
+            RunningProcess worker = joined(two, "worker");
+            RunningProcess gone = joined(three, "worker");
             covey(
                     one,
                     then,
@@ -75,11 +75,11 @@ final class ExpiredCertificatesTest {
                             + " --masquerade "
                             + SITE);
             until("inbounds", () -> live() == 2);
-            for (Running node : new Running[] {worker, gone, up}) {
+            for (RunningProcess node : new RunningProcess[] {worker, gone, up}) {
                 node.signal("TERM");
                 assertThat(node.await(Duration.ofMinutes(1))).isLessThanOrEqualTo(143);
             }
-            for (Host host : new Host[] {one, two, three}) {
+            for (LabHost host : new LabHost[] {one, two, three}) {
                 assertThat(expired(host)).as("%s is out of date", host.name()).isTrue();
             }
             theClusterIsBack();
@@ -88,7 +88,7 @@ final class ExpiredCertificatesTest {
         }
 
         private void theClusterIsBack() {
-            Running again = machines.start(one, "again", "server");
+            RunningProcess again = machines.start(one, "again", "server");
             until("the master is ready", () -> again.output().contains("ready"));
             assertThat(expired(one)).isFalse();
             covey(one, "user create anna --route default");
@@ -98,7 +98,7 @@ final class ExpiredCertificatesTest {
         }
 
         private void theWorkerIsBack() {
-            Running again = machines.start(two, "again", "server");
+            RunningProcess again = machines.start(two, "again", "server");
             until("the worker's inbound is live", () -> live() == 2);
             assertThat(again.alive()).isTrue();
             assertThat(state("two")).isEqualTo("Ready");
@@ -108,25 +108,25 @@ final class ExpiredCertificatesTest {
 
         private void theRemovedWorkerIsRefused() {
             covey(one, "node remove three --yes --force");
-            Running again = machines.start(three, "again", "server");
+            RunningProcess again = machines.start(three, "again", "server");
             assertThat(again.await(SOON)).isEqualTo(5);
             assertThat(again.output()).contains("removed");
             assertThat(expired(three)).as("nothing was renewed").isTrue();
         }
 
         void threeMasters() {
-            Running[] nodes = {started(one, "create lab"), joined(two, "master"), null};
+            RunningProcess[] nodes = {started(one, "create lab"), joined(two, "master"), null};
             nodes[2] = joined(three, "master");
             until("three vote", () -> voters() == 3);
-            for (Running node : nodes) {
+            for (RunningProcess node : nodes) {
                 node.signal("KILL");
                 node.await(SHORT);
             }
-            Running first = machines.start(one, "again", "server");
-            Running second = machines.start(two, "again", "server");
-            Wall longAgo = Wall.shifted("@1970-01-02 00:00:00");
-            Running third = machines.start(three, "again", longAgo, "server");
-            for (Running node : new Running[] {first, second, third}) {
+            RunningProcess first = machines.start(one, "again", "server");
+            RunningProcess second = machines.start(two, "again", "server");
+            FakeWallClock longAgo = FakeWallClock.shifted("@1970-01-02 00:00:00");
+            RunningProcess third = machines.start(three, "again", longAgo, "server");
+            for (RunningProcess node : new RunningProcess[] {first, second, third}) {
                 until("each is ready", () -> node.output().contains("ready"));
             }
             assertThat(voters()).isEqualTo(3);
@@ -137,22 +137,22 @@ final class ExpiredCertificatesTest {
             until("the right clocks renew", () -> !expired(one) && !expired(two));
         }
 
-        private Running started(Host host, String arguments) {
-            return Machines.ready(host, machines.start(host, "first", then, arguments));
+        private RunningProcess started(LabHost host, String arguments) {
+            return TestMachines.ready(host, machines.start(host, "first", then, arguments));
         }
 
-        private Running joined(Host host, String role) {
+        private RunningProcess joined(LabHost host, String role) {
             String text = covey(one, then, "join-info --role " + role).strip();
             String string = text.substring(text.lastIndexOf('\n') + 1).strip();
-            return Machines.ready(host, machines.start(host, "first", then, "join " + string));
+            return TestMachines.ready(host, machines.start(host, "first", then, "join " + string));
         }
 
-        private boolean expired(Host host) {
+        private boolean expired(LabHost host) {
             return host.exitOf(SHORT, "openssl x509 -checkend 0 -noout -in " + CERTIFICATE) != 0;
         }
 
         /** Whether somebody who is no user is shown the masquerade site: the core serves. */
-        private boolean served(Host host) {
+        private boolean served(LabHost host) {
             return host.tried(
                             SHORT,
                             "echo | openssl s_client -connect %s:443 -servername site.test 2>&1"
@@ -161,23 +161,23 @@ final class ExpiredCertificatesTest {
         }
 
         private int live() {
-            return Machines.asked(one, "routes").findPath("live").asInt();
+            return TestMachines.asked(one, "routes").findPath("live").asInt();
         }
 
         private int voters() {
-            return Machines.asked(one, "masters").at("/quorum/voters").asInt();
+            return TestMachines.asked(one, "masters").at("/quorum/voters").asInt();
         }
 
         private String state(String node) {
-            return Machines.asked(one, "nodes/" + node).at("/status/state").asString();
+            return TestMachines.asked(one, "nodes/" + node).at("/status/state").asString();
         }
 
-        private String covey(Host host, String arguments) {
-            return covey(host, Wall.RIGHT, arguments);
+        private String covey(LabHost host, String arguments) {
+            return covey(host, FakeWallClock.RIGHT, arguments);
         }
 
         /** A machine with much to do may not answer the first time. */
-        private String covey(Host host, Wall wall, String arguments) {
+        private String covey(LabHost host, FakeWallClock wall, String arguments) {
             StringBuilder output = new StringBuilder();
             until(
                     "covey " + arguments,
@@ -188,8 +188,8 @@ final class ExpiredCertificatesTest {
             return output.toString();
         }
 
-        private Host host(String name, int number) {
-            Host host = machines.host(name, number);
+        private LabHost host(String name, int number) {
+            LabHost host = machines.host(name, number);
             host.run("mount -t tmpfs shm /dev/shm"); // where libfaketime leaves what it shares
             return host;
         }

@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,7 @@ final class FleetOnHostsTest {
 
     @Test
     void aConsoleShowsALinkedAndABornClusterAndBothLiveWithoutIt() {
-        try (Lab lab = Lab.open()) {
+        try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab);
             try {
                 story.tell();
@@ -31,23 +31,23 @@ final class FleetOnHostsTest {
     }
 
     private static final class Story {
-        private final Machines machines;
-        private final Host town;
-        private final Host village;
-        private final Host farm;
+        private final TestMachines machines;
+        private final LabHost town;
+        private final LabHost village;
+        private final LabHost farm;
 
-        Story(Lab lab) {
-            machines = new Machines(lab);
+        Story(NamespaceLab lab) {
+            machines = new TestMachines(lab);
             town = machines.host("town", 1);
             village = machines.host("village", 2);
             farm = machines.host("farm", 3);
         }
 
         void tell() {
-            Running console = machines.start(town, "server", "create town");
-            Running other = machines.start(village, "server", "create village");
-            Machines.ready(town, console);
-            Machines.ready(village, other);
+            RunningProcess console = machines.start(town, "server", "create town");
+            RunningProcess other = machines.start(village, "server", "create village");
+            TestMachines.ready(town, console);
+            TestMachines.ready(village, other);
             link();
             bear();
             assertThat(cards().path("items").valueStream().map(c -> c.path("name").asString()))
@@ -95,7 +95,7 @@ final class FleetOnHostsTest {
         }
 
         /** What a command prints besides what it tells a person. */
-        private String shown(Host host, String arguments) {
+        private String shown(LabHost host, String arguments) {
             return host.run(SOON, machines.command(arguments) + " 2>/dev/null");
         }
     }

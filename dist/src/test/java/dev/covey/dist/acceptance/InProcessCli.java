@@ -7,8 +7,8 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Shell;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.ShellRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +35,7 @@ final class InProcessCli {
     private InProcessCli() {}
 
     /** Whether the command does here what it would do as a process on the host. */
-    static boolean canRun(Host host, String arguments) {
+    static boolean canRun(LabHost host, String arguments) {
         if (!API_ONLY.matcher(arguments).matches()) {
             return false;
         }
@@ -47,7 +47,7 @@ final class InProcessCli {
         }
     }
 
-    static Shell.Result run(Host host, Duration bound, String arguments) {
+    static ShellRunner.Result run(LabHost host, Duration bound, String arguments) {
         String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
@@ -56,16 +56,16 @@ final class InProcessCli {
         int exit =
                 assertTimeoutPreemptively(
                         bound, () -> line.execute(words), () -> arguments + "\n" + output);
-        return new Shell.Result(exit, output.toString());
+        return new ShellRunner.Result(exit, output.toString());
     }
 
     /** An API client with the rights of root on the host. */
-    static ApiClient client(Host host) {
+    static ApiClient client(LabHost host) {
         LoginContexts contexts = new LoginContexts(host.path("/root/.config/covey"));
         return new ApiClient(ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
     }
 
-    private static Path data(Host host) {
+    private static Path data(LabHost host) {
         return host.path("/var/lib/covey");
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,23 +16,23 @@ final class InboundProbesTest {
 
     @Test
     void whatCannotBeReachedIsNotOfferedUntilItIsBack() {
-        Machines.play(InboundProbesTest::run);
+        TestMachines.play(InboundProbesTest::run);
     }
 
-    private static void run(Machines machines) {
-        Host one = machines.host("one", 1);
-        Host two = machines.host("two", 2);
-        Host site = machines.host("site", 20);
+    private static void run(TestMachines machines) {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        LabHost site = machines.host("site", 20);
         machines.startSite(site, 443);
-        Running up = machines.start(one, "up", "up --masquerade 10.77.0.20:444");
+        RunningProcess up = machines.start(one, "up", "up --masquerade 10.77.0.20:444");
         until("the cluster is up", () -> up.output().contains("Ports to open"));
         assertThat(up.output()).contains("the cluster will be Degraded");
-        for (Host worker : List.of(two, machines.host("three", 3))) {
+        for (LabHost worker : List.of(two, machines.host("three", 3))) {
             String join =
                     "join --node-name %s %s"
                             .formatted(
                                     worker.name(), machines.value(one, "join-info --role worker"));
-            Machines.ready(worker, machines.start(worker, "join", join));
+            TestMachines.ready(worker, machines.start(worker, "join", join));
         }
         two.run("nft add table inet t");
         two.run("nft add chain inet t in '{ type filter hook input priority 0; }'");
@@ -51,7 +51,7 @@ final class InboundProbesTest {
         assertThat(machines.covey(one, "status")).contains("Degraded");
         assertThat(machines.covey(one, "inbound list"))
                 .contains("Unreachable from your servers", "Masquerade site unavailable");
-        assertThat(Machines.asked(one, "events").toString()).contains("inbound_unreachable");
+        assertThat(TestMachines.asked(one, "events").toString()).contains("inbound_unreachable");
         assertThat(site.run(subscription)).doesNotContain("on-two", "inbound-1");
 
         two.run("nft delete table inet t");

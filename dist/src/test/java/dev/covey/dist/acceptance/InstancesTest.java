@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -32,33 +32,33 @@ final class InstancesTest {
 
     @Test
     void guestsRunWhereThereIsRoomAndStayThere() {
-        Machines.needPodman();
-        Machines.play(
+        TestMachines.needPodman();
+        TestMachines.play(
                 machines -> {
                     new Town(machines).tell();
                 });
     }
 
     private static final class Town {
-        private final Machines machines;
-        private final Host master;
-        private final Host one;
-        private final Host two;
+        private final TestMachines machines;
+        private final LabHost master;
+        private final LabHost one;
+        private final LabHost two;
 
-        Town(Machines machines) {
+        Town(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             one = machines.host("one", 2);
             two = machines.host("two", 3);
-            Podman.prepare(one);
-            Podman.prepare(two);
+            PodmanSetup.prepare(one);
+            PodmanSetup.prepare(two);
         }
 
         void tell() {
-            Running first =
-                    Machines.ready(
+            RunningProcess first =
+                    TestMachines.ready(
                             master, machines.start(master, "first", "create lab --no-worker"));
-            Podman.image(master, "/root/web.tar");
+            PodmanSetup.image(master, "/root/web.tar");
             assertThat(machines.covey(master, "image import web /root/web.tar"))
                     .contains("is ready");
             assertThat(machines.covey(master, "image import web /root/web.tar"))
@@ -70,7 +70,7 @@ final class InstancesTest {
             assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
             machines.covey(master, "instance delete early --yes");
 
-            Running agent = joined(one);
+            RunningProcess agent = joined(one);
             joined(two);
             until(
                     "the workers say what they have",
@@ -108,20 +108,20 @@ final class InstancesTest {
                     .formatted(name, more, RUN);
         }
 
-        private Running joined(Host host) {
+        private RunningProcess joined(LabHost host) {
             String string = machines.value(master, "join-info --role worker");
             String join = "join --node-name %s %s".formatted(host.name(), string);
-            return Machines.ready(host, machines.start(host, "join", join));
+            return TestMachines.ready(host, machines.start(host, "join", join));
         }
 
-        private Host placeOf(String instance) {
+        private LabHost placeOf(String instance) {
             return machines.covey(master, "instance explain " + instance).contains("'one'")
                     ? one
                     : two;
         }
 
         private void serves(String instance) {
-            Host place = placeOf(instance);
+            LabHost place = placeOf(instance);
             until(
                     instance + " answers",
                     () ->
@@ -209,8 +209,8 @@ final class InstancesTest {
 
         /** Only one of them can reach it. */
         private void oneWorkerAsksARegistryForAll() {
-            Podman.image(one, "/root/web.tar");
-            String reference = Podman.registry(one, "/root/web.tar", "its-secret");
+            PodmanSetup.image(one, "/root/web.tar");
+            String reference = PodmanSetup.registry(one, "/root/web.tar", "its-secret");
             String pull = "image pull pulled %s --node one".formatted(reference);
             String login = " --user ci --password-stdin <<<";
             assertThat(machines.tried(master, pull)).contains(reference, "authentication");
@@ -229,7 +229,7 @@ final class InstancesTest {
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
         }
 
-        private Running theyReachEachOtherInTheirNetworkOnly(Running agent) {
+        private RunningProcess theyReachEachOtherInTheirNetworkOnly(RunningProcess agent) {
             master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
             master.run("printf '#!/bin/sh\nhostname >/www/first\n' >/root/first.sh");
             machines.covey(master, "keypair create ops --public-key /root/key.pub");
@@ -252,7 +252,7 @@ final class InstancesTest {
                                             + " http://right/first"))
                     .as("by name")
                     .isEqualTo("right\n");
-            Running restarted = containersSurvive(agent);
+            RunningProcess restarted = containersSurvive(agent);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
             assertThat(heard(one, "stranger", right)).as("another network").isEmpty();
             assertThat(two.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8081/first").strip())
@@ -274,14 +274,14 @@ final class InstancesTest {
         }
 
         /** Restarts the agent, whose session must hold nothing that containers depend on. */
-        private Running containersSurvive(Running agent) {
+        private RunningProcess containersSurvive(RunningProcess agent) {
 
             String helpers =
                     ("ps -o pid=,sid=,comm= -p $(pgrep -d, --ns $$ --nslist net -f '^[^ ]*(podman"
                          + " system|wireguard-go)'),$(podman inspect -f '{{.State.ConmonPid}}'"
                          + " covey-%s)")
                             .formatted(
-                                    Machines.asked(master, "instances/left")
+                                    TestMachines.asked(master, "instances/left")
                                             .path("id")
                                             .asString(""));
             String before = one.run(helpers);
@@ -290,14 +290,14 @@ final class InstancesTest {
             agent.signal("TERM");
             var _ = agent.await(BOUND);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
-            Running restarted = Machines.ready(one, machines.start(one, "restarted", "server"));
+            RunningProcess restarted = TestMachines.ready(one, machines.start(one, "restarted", "server"));
             String byName = "instance exec left -- busybox wget -q -O - http://right/first";
             until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
             assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);
             return restarted;
         }
 
-        private void inNetwork(String name, Host place, String network) {
+        private void inNetwork(String name, LabHost place, String network) {
             machines.covey(
                     master,
                     "instance create %s --image pulled --flavor small --node %s --network %s --keypair ops"
@@ -307,12 +307,12 @@ final class InstancesTest {
         }
 
         private String addressOf(String instance) {
-            return Machines.asked(master, "instances/" + instance).path("address").asString("");
+            return TestMachines.asked(master, "instances/" + instance).path("address").asString("");
         }
 
         /** What an instance gets from an address. */
-        private String heard(Host place, String instance, String address) {
-            String id = Machines.asked(master, "instances/" + instance).path("id").asString("");
+        private String heard(LabHost place, String instance, String address) {
+            String id = TestMachines.asked(master, "instances/" + instance).path("id").asString("");
             return place.tried(
                             SHORT,
                             "nsenter -n -t $(podman inspect -f '{{.State.Pid}}' covey-%s) curl -s -m 5 http://%s/first"
@@ -320,7 +320,7 @@ final class InstancesTest {
                     .strip();
         }
 
-        private void itGoesOnWithoutAgentAndMaster(Running first, Running agent) {
+        private void itGoesOnWithoutAgentAndMaster(RunningProcess first, RunningProcess agent) {
             String onOne = placeOf("a") == one ? "a" : "b";
             agent.signal("KILL");
             assertThat(agent.await(BOUND)).isNotZero();
@@ -332,7 +332,7 @@ final class InstancesTest {
             until(
                     "its worker starts it again without a master",
                     () -> !one.run("podman ps -q").isBlank());
-            Machines.ready(master, machines.start(master, "again", "server"));
+            TestMachines.ready(master, machines.start(master, "again", "server"));
             until("all is well", () -> running() == 2);
             serves(onOne);
         }
@@ -344,12 +344,12 @@ final class InstancesTest {
                     .count();
         }
 
-        private static String asked(Host place, String path) {
+        private static String asked(LabHost place, String path) {
             return place.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8080/" + path).strip();
         }
 
         private void itStopsStartsAndGoes() {
-            Host place = placeOf("a");
+            LabHost place = placeOf("a");
             String since = asked(place, "since");
             assertThat(since).hasSize(36);
             assertThat(machines.covey(master, "instance stop a")).contains("is stopped");

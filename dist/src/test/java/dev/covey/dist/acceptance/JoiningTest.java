@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -24,23 +24,23 @@ final class JoiningTest {
     private static final Pattern KEY = Pattern.compile("([0-9a-f]{4} ){4}[0-9a-f]{4}");
 
     @SuppressWarnings("NullAway.Init") // the test's first step
-    private Machines machines;
+    private TestMachines machines;
 
     @SuppressWarnings("NullAway.Init")
-    private Host one;
+    private LabHost one;
 
     @SuppressWarnings("NullAway.Init")
-    private Host two;
+    private LabHost two;
 
     @Test
     void aMachineJoinsOrSaysWhyNotAndLeavesNothing() {
-        try (Lab lab = Lab.open()) {
-            machines = new Machines(lab);
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            machines = new TestMachines(lab);
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             machines.startSite(machines.host("site", 20), 443);
-            Running up = machines.start(one, "up", "up --masquerade " + SITE);
-            Cluster.until("one is up", () -> up.output().contains("Ports to open"));
+            RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
+            VpnTestCluster.until("one is up", () -> up.output().contains("Ports to open"));
             try {
                 closedPortsAreNamedInBothDirectionsAtOnce();
                 whoIsRejectedIsToldAndLeavesNothing();
@@ -52,7 +52,7 @@ final class JoiningTest {
         }
     }
 
-    private static void close(Host host, int port) {
+    private static void close(LabHost host, int port) {
         host.run("nft add table inet t");
         host.run("nft add chain inet t in '{ type filter hook input priority 0; }'");
         host.run("nft add rule inet t in iif != lo tcp dport %d drop".formatted(port));
@@ -100,8 +100,8 @@ final class JoiningTest {
 
     private void whoIsRejectedIsToldAndLeavesNothing() {
         String string = machines.value(one, "join-info --approval");
-        Running join = machines.start(two, "rejected", "join " + string);
-        Cluster.until("it waits", () -> join.output().contains("node approve two"));
+        RunningProcess join = machines.start(two, "rejected", "join " + string);
+        VpnTestCluster.until("it waits", () -> join.output().contains("node approve two"));
         assertThat(machines.covey(one, "join-info --pending"))
                 .contains("two", "10.77.0.2", key(join.output()));
         assertThat(machines.covey(one, "node reject two")).contains("rejected");
@@ -130,8 +130,8 @@ final class JoiningTest {
         }
         assertThat(died).as("attempts that came to nothing").isGreaterThanOrEqualTo(3);
 
-        Running node = machines.start(two, "again", "join " + string);
-        Cluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
+        RunningProcess node = machines.start(two, "again", "join " + string);
+        VpnTestCluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
         assertThat(nodes()).isEqualTo(2);
         System.out.printf("joined after %d kills by a line that works once%n", died);
         assertThat(machines.covey(one, "node remove two --yes")).contains("removed");
@@ -151,17 +151,17 @@ final class JoiningTest {
     /** It dies while it waits, and is approved as the one that it was. */
     private void whoWaitsForApprovalIsLetIn() {
         String string = machines.value(one, "join-info --role master --approval");
-        Running first = machines.start(two, "first", "join " + string);
-        Cluster.until("it waits", () -> first.output().contains("node approve two"));
+        RunningProcess first = machines.start(two, "first", "join " + string);
+        VpnTestCluster.until("it waits", () -> first.output().contains("node approve two"));
         first.signal("KILL");
         assertThat(first.await(SOON)).isNotZero();
-        Running join = machines.start(two, "waiting", "join " + string);
-        Cluster.until("it waits again", () -> join.output().contains("node approve two"));
+        RunningProcess join = machines.start(two, "waiting", "join " + string);
+        VpnTestCluster.until("it waits again", () -> join.output().contains("node approve two"));
         assertThat(key(join.output())).isEqualTo(key(first.output()));
         assertThat(machines.covey(one, "join-info --pending")).containsOnlyOnce("10.77.0.2");
         assertThat(machines.covey(one, "node approve two")).contains(key(join.output()));
-        Machines.ready(two, join);
-        Cluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
+        TestMachines.ready(two, join);
+        VpnTestCluster.until("two is ready", () -> state("two").equals(Optional.of("Ready")));
         assertThat(machines.covey(one, "join-info --pending")).contains("no pending join");
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ final class LinksTest {
 
     @Test
     void aLinkThatDiesCostsNeitherAnElectionNorASession() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     Tale tale = new Tale(machines);
                     tale.allLinksAnswer();
@@ -31,15 +31,15 @@ final class LinksTest {
     }
 
     private static final class Tale {
-        private final Machines machines;
-        private final Host one;
-        private final Running work;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final RunningProcess work;
 
-        Tale(Machines machines) {
+        Tale(TestMachines machines) {
             this.machines = machines;
             one = host("one", 1);
-            Running _ =
-                    Machines.ready(
+            RunningProcess _ =
+                    TestMachines.ready(
                             one, machines.start(one, "first", "create lab --no-worker" + links(1)));
             join("two", 2, "master");
             join("three", 3, "master");
@@ -47,8 +47,8 @@ final class LinksTest {
             until("three vote", () -> masters().at("/quorum/reached").asInt() == 3);
         }
 
-        private Host host(String name, int number) {
-            Host host = machines.host(name, number);
+        private LabHost host(String name, int number) {
+            LabHost host = machines.host(name, number);
             host.address("10.78.0." + number + "/24");
             return host;
         }
@@ -57,15 +57,15 @@ final class LinksTest {
             return " --link0 10.77.0.%1$d,priority=20 --link1 10.78.0.%1$d".formatted(number);
         }
 
-        private Running join(String name, int number, String role) {
-            Host host = host(name, number);
+        private RunningProcess join(String name, int number, String role) {
+            LabHost host = host(name, number);
             String string = machines.value(one, "join-info --role " + role);
             String join = "join --node-name " + name + links(number) + " " + string;
-            return Machines.ready(host, machines.start(host, "join", join));
+            return TestMachines.ready(host, machines.start(host, "join", join));
         }
 
         private JsonNode masters() {
-            return Machines.asked(one, "masters");
+            return TestMachines.asked(one, "masters");
         }
 
         private long term() {
@@ -77,7 +77,7 @@ final class LinksTest {
          */
         private long of(int link, String what) {
             String address = address(link);
-            return Machines.asked(one, "metrics")
+            return TestMachines.asked(one, "metrics")
                     .path("items")
                     .valueStream()
                     .flatMap(watching -> watching.path("links").valueStream())
@@ -87,7 +87,7 @@ final class LinksTest {
         }
 
         private String address(int link) {
-            return Machines.asked(one, "nodes")
+            return TestMachines.asked(one, "nodes")
                     .path("items")
                     .valueStream()
                     .filter(node -> node.path("name").asString("").equals("one"))

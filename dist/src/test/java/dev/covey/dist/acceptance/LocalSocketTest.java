@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.App;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ final class LocalSocketTest {
 
     @Test
     void theSocketNeedsNoTlsButATokenAndIsOptional() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
-                    Host host = machines.host("one", 1);
-                    Running node = machines.start(host, "first", "create lab --no-worker");
-                    Machines.ready(host, node);
+                    LabHost host = machines.host("one", 1);
+                    RunningProcess node = machines.start(host, "first", "create lab --no-worker");
+                    TestMachines.ready(host, node);
 
                     assertThat(host.run(CURL)).endsWith("401");
                     assertThat(host.exitOf(BOUND, "setpriv --reuid 65534 --clear-groups " + CURL))
@@ -40,10 +40,10 @@ final class LocalSocketTest {
     }
 
     /** Guards the start-up time without measuring it. */
-    private static void statusInitializesNothingHeavy(Host host) {
+    private static void statusInitializesNothingHeavy(LabHost host) {
         String status =
                 "%s COVEY_JAVA_OPTS=-Xlog:class+init:file=/root/init %s/bin/covey status"
-                        .formatted(App.environment(), App.home());
+                        .formatted(BuiltProgram.environment(), BuiltProgram.home());
         assertThat(host.run(BOUND, status)).contains("Quorum");
         assertThat(host.run("grep Initializing /root/init").lines())
                 .anyMatch(line -> line.contains("UnixSocket"))
@@ -51,11 +51,11 @@ final class LocalSocketTest {
                 .isEmpty();
     }
 
-    private static void aPathTooLongForASocketFallsBackToTls(Machines machines, Host host) {
+    private static void aPathTooLongForASocketFallsBackToTls(TestMachines machines, LabHost host) {
         String directory = "/srv/" + "d".repeat(120);
         host.run("mv /var/lib/covey " + directory);
-        Running node = machines.start(host, "again", "server --data-dir " + directory);
-        Cluster.until("it is ready", () -> node.output().contains("ready"));
+        RunningProcess node = machines.start(host, "again", "server --data-dir " + directory);
+        VpnTestCluster.until("it is ready", () -> node.output().contains("ready"));
 
         assertThat(node.output()).contains("Local commands use HTTPS");
         assertThat(machines.covey(host, "status --data-dir " + directory)).contains("Quorum");

@@ -1,7 +1,7 @@
 package dev.covey.dist.acceptance;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class MasterChurnTest {
     private static void churn() {
         long seed = Long.getLong("covey.seed", new Random().nextLong());
         System.out.println("MasterChurnTest: -Dcovey.seed=" + seed);
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     try (TaskRunner tasks = new TaskRunner("churn")) {
                         new Churn(machines, new Random(seed), tasks).run();
@@ -55,23 +55,23 @@ final class MasterChurnTest {
     }
 
     private static final class Churn {
-        private final Machines machines;
+        private final TestMachines machines;
         private final Random random;
         private final TaskRunner tasks;
-        private final List<Host> hosts;
-        private final List<Host> masters = new ArrayList<>();
-        private final Map<Host, Running> processes = new LinkedHashMap<>();
-        private final Map<Host, String> joins = new HashMap<>();
+        private final List<LabHost> hosts;
+        private final List<LabHost> masters = new ArrayList<>();
+        private final Map<LabHost, RunningProcess> processes = new LinkedHashMap<>();
+        private final Map<LabHost, String> joins = new HashMap<>();
         private final CountingWriter writer;
 
-        Churn(Machines machines, Random random, TaskRunner tasks) {
+        Churn(TestMachines machines, Random random, TaskRunner tasks) {
             this.machines = machines;
             this.random = random;
             this.tasks = tasks;
             hosts = IntStream.rangeClosed(1, 5).mapToObj(i -> machines.host("n" + i, i)).toList();
-            Host first = hosts.getFirst();
+            LabHost first = hosts.getFirst();
             processes.put(
-                    first, Machines.ready(first, machines.start(first, "node", "create lab")));
+                    first, TestMachines.ready(first, machines.start(first, "node", "create lab")));
             masters.add(first);
             writer =
                     new CountingWriter(
@@ -87,7 +87,7 @@ final class MasterChurnTest {
             step("two join with one string", 3, () -> true);
             transfer(3);
 
-            Host witness = hosts.getLast();
+            LabHost witness = hosts.getLast();
             join(hosts.get(3), joinString("master,worker"));
             join(witness, joinString("witness"));
             masters.add(hosts.get(3));
@@ -102,7 +102,7 @@ final class MasterChurnTest {
             witness.powerOff();
 
             swap(remove(3));
-            Host worker = remove(1);
+            LabHost worker = remove(1);
             masters.add(worker);
             step(
                     "add " + worker.name(),
@@ -117,7 +117,7 @@ final class MasterChurnTest {
             return machines.value(masters.getFirst(), "join-info --role " + role);
         }
 
-        private void join(Host host, String string) {
+        private void join(LabHost host, String string) {
             joins.put(host, "join " + string);
             processes.put(host, machines.start(host, "node", "join " + string));
         }
@@ -126,12 +126,12 @@ final class MasterChurnTest {
             return machines.exit(masters.getFirst(), arguments);
         }
 
-        private Host standby() {
-            List<Host> standbys = masters.stream().filter(host -> !isActive(host)).toList();
+        private LabHost standby() {
+            List<LabHost> standbys = masters.stream().filter(host -> !isActive(host)).toList();
             return standbys.get(random.nextInt(standbys.size()));
         }
 
-        private static boolean isActive(Host host) {
+        private static boolean isActive(LabHost host) {
             return host.exitOf(
                             SHORT,
                             "curl -fs -m 9 --unix-socket /var/lib/covey/run/api.sock"
@@ -144,8 +144,8 @@ final class MasterChurnTest {
             step(command, voters, () -> covey(command) == 0);
         }
 
-        private Host remove(int voters) {
-            Host leaving =
+        private LabHost remove(int voters) {
+            LabHost leaving =
                     masters.size() == 2 ? standby() : masters.get(random.nextInt(masters.size()));
             masters.remove(leaving);
             step(
@@ -156,17 +156,17 @@ final class MasterChurnTest {
         }
 
         /** Starts the swap again if a fault made it fail and undo itself. */
-        private void swap(Host worker) {
+        private void swap(LabHost worker) {
             step(
                     "swap to " + worker.name(),
                     3,
                     () -> {
-                        Host asked =
+                        LabHost asked =
                                 processes.keySet().stream()
                                         .filter(Churn::isActive)
                                         .findFirst()
                                         .orElseThrow();
-                        JsonNode last = Machines.asked(asked, "operations").at("/items/0");
+                        JsonNode last = TestMachines.asked(asked, "operations").at("/items/0");
                         String id = last.path("id").asString("");
                         String state = last.at("/status/state").asString("");
                         if (id.isEmpty() || state.equals("Failed")) {
@@ -181,7 +181,7 @@ final class MasterChurnTest {
                                                     asked, "operation show " + id + " --code"));
                         } else if (state.equals("Succeeded")) {
                             List<String> names =
-                                    Machines.asked(worker, "masters").findValuesAsString("name");
+                                    TestMachines.asked(worker, "masters").findValuesAsString("name");
                             masters.add(worker);
                             masters.removeIf(host -> !names.contains(host.name()));
                         }
@@ -199,7 +199,7 @@ final class MasterChurnTest {
             until(
                     "  %d of %d members vote".formatted(voters, members),
                     () -> {
-                        JsonNode group = Machines.asked(masters.getFirst(), "masters");
+                        JsonNode group = TestMachines.asked(masters.getFirst(), "masters");
                         return group.path("items").size() == members
                                 && group.at("/quorum/voters").asInt() == voters
                                 && group.at("/quorum/reached").asInt() == voters
@@ -209,7 +209,7 @@ final class MasterChurnTest {
         }
 
         private CompletableFuture<Void> fault(String step) {
-            Host victim = List.copyOf(processes.keySet()).get(random.nextInt(processes.size()));
+            LabHost victim = List.copyOf(processes.keySet()).get(random.nextInt(processes.size()));
             String program = random.nextBoolean() ? "java" : "covey-etcd";
             String kind = List.of("KILL", "STOP", "cut").get(random.nextInt(3));
             int millis = random.nextInt(step.matches(".*(join|swap|add).*") ? 8000 : 400);
@@ -223,7 +223,7 @@ final class MasterChurnTest {
                     tasks);
         }
 
-        private void inflict(Host victim, String kind, String program) {
+        private void inflict(LabHost victim, String kind, String program) {
             if (kind.equals("cut")) {
                 victim.unplug();
                 TaskRunner.pause(OUTAGE);
@@ -242,7 +242,7 @@ final class MasterChurnTest {
 
         /** Waits, and meanwhile starts nodes again that have ended, as systemd would. */
         private void until(String what, Callable<Boolean> condition) {
-            Cluster.until(
+            VpnTestCluster.until(
                     what,
                     () -> {
                         processes.replaceAll(
@@ -251,7 +251,7 @@ final class MasterChurnTest {
                     });
         }
 
-        private Running restart(Host host, Running ended) {
+        private RunningProcess restart(LabHost host, RunningProcess ended) {
             if (host.equals(hosts.getLast()) && !joins.containsKey(host)) {
                 return ended;
             }

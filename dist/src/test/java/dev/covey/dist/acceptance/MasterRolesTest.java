@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ final class MasterRolesTest {
 
     @Test
     void nodesBecomeMastersAndWorkersAgainWhileTheyRun() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     new Told(machines).tell();
                 });
@@ -35,12 +35,12 @@ final class MasterRolesTest {
 
     /** What happens to three machines. */
     private static final class Told {
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
-        private final Host three;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost three;
 
-        Told(Machines machines) {
+        Told(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
@@ -48,8 +48,8 @@ final class MasterRolesTest {
         }
 
         void tell() {
-            Running first = Machines.ready(one, machines.start(one, "first", "create lab"));
-            Running second = joinAsWorker(two);
+            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess second = joinAsWorker(two);
             joinAsWorker(three);
             until("both are ready", () -> nodes(one) == 3);
             machines.startSite(machines.host("site", 20), 443);
@@ -77,7 +77,7 @@ final class MasterRolesTest {
 
             first.signal("KILL");
             until("another leads", () -> machines.writes(two, "without-one"));
-            Machines.ready(one, machines.start(one, "again", "server"));
+            TestMachines.ready(one, machines.start(one, "again", "server"));
             until("all three are back", () -> voters(two) == 3);
 
             refusesToSurviveLess();
@@ -98,13 +98,13 @@ final class MasterRolesTest {
 
         /** It was marked for that; the lost master is a worker when it returns. */
         private void aWorkerStandsIn() {
-            Host four = machines.host("four", 4);
+            LabHost four = machines.host("four", 4);
             joinAsWorker(four);
             machines.covey(two, "node update four --stand-in 10s");
             three.run("kill -9 $(cat %s/run/ready)".formatted(DATA));
             until("four votes in its place", () -> voters(two) == 3 && masters().contains("four "));
             until("three does not", () -> !masters().contains("three "));
-            Machines.ready(three, machines.start(three, "returned", "server"));
+            TestMachines.ready(three, machines.start(three, "returned", "server"));
             until("it works", () -> three.run(PROBE).contains("\"role\":\"worker\""));
         }
 
@@ -128,34 +128,34 @@ final class MasterRolesTest {
             machines.covey(two, "master add one --no-wait");
             until("it has begun", () -> one.exitOf(SHORT, "ls %s/pki/ca.key".formatted(DATA)) == 0);
             one.run("kill -9 $(cat %s/run/ready)".formatted(DATA));
-            Machines.ready(one, machines.start(one, "last", "server"));
+            TestMachines.ready(one, machines.start(one, "last", "server"));
             until("three vote again", () -> voters(two) == 3);
             assertThat(machines.covey(one, "route list")).contains("made-on-two", "without-one");
             machines.covey(two, "master transfer three");
             machines.covey(one, "route create at-the-end");
         }
 
-        private Running joinAsWorker(Host host) {
+        private RunningProcess joinAsWorker(LabHost host) {
             String string = machines.value(one, "join-info --role worker");
-            return Machines.ready(
+            return TestMachines.ready(
                     host,
                     machines.start(host, "join", "join --node-name " + host.name() + " " + string));
         }
 
-        private long nodes(Host host) {
-            return Machines.asked(host, "nodes")
+        private long nodes(LabHost host) {
+            return TestMachines.asked(host, "nodes")
                     .path("items")
                     .valueStream()
                     .filter(n -> n.at("/status/state").asString("").equals("Ready"))
                     .count();
         }
 
-        private long voters(Host host) {
-            return Machines.asked(host, "masters").at("/quorum/reached").asLong();
+        private long voters(LabHost host) {
+            return TestMachines.asked(host, "masters").at("/quorum/reached").asLong();
         }
 
         /** The number of the core's process. */
-        private static String core(Host host) {
+        private static String core(LabHost host) {
             return host.run(CORE).strip();
         }
     }

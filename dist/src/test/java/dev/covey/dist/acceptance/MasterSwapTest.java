@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -45,7 +45,7 @@ final class MasterSwapTest {
     }
 
     private static void play(Consumer<Swaps> crashes) {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     Swaps swaps = new Swaps(machines);
                     swaps.tell();
@@ -58,15 +58,15 @@ final class MasterSwapTest {
 
     /** Two machines and a client. */
     private static final class Swaps {
-        private final Machines machines;
-        private final Map<Host, Running> processes = new LinkedHashMap<>();
-        private final Host one;
-        private final Host two;
-        private final Host client;
-        private Host active;
-        private Optional<Mailbox> mailbox = Optional.empty();
+        private final TestMachines machines;
+        private final Map<LabHost, RunningProcess> processes = new LinkedHashMap<>();
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost client;
+        private LabHost active;
+        private Optional<TestMailbox> mailbox = Optional.empty();
 
-        Swaps(Machines machines) {
+        Swaps(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
@@ -76,17 +76,17 @@ final class MasterSwapTest {
 
         void tell() {
             processes.put(one, machines.start(one, "first", "create lab"));
-            Machines.ready(one, process(one));
+            TestMachines.ready(one, process(one));
             String string = machines.value(one, "join-info --role worker");
             processes.put(two, machines.start(two, "join", "join --node-name two " + string));
-            Machines.ready(two, process(two));
+            TestMachines.ready(two, process(two));
             mailIsSetUp();
             machines.covey(one, "user create anna");
             String link = machines.value(one, "user link anna");
             String path = link.substring(link.indexOf("/sub/"));
 
             refusesWhatIsNotTheCode();
-            try (Running polling = client.start("polling", polling(path))) {
+            try (RunningProcess polling = client.start("polling", polling(path))) {
                 swapped("");
                 machines.covey(two, "route create in-between");
                 swapped("");
@@ -98,12 +98,12 @@ final class MasterSwapTest {
 
         /** On one of the two: the other has no mail server, so there root reads the codes. */
         private void mailIsSetUp() {
-            mailbox = Mailbox.on(one);
+            mailbox = TestMailbox.on(one);
             if (mailbox.isPresent()) {
                 machines.covey(
                         one,
                         "mail set 127.0.0.1 --security none --from covey@example.org --to "
-                                + Mailbox.ADDRESS);
+                                + TestMailbox.ADDRESS);
                 assertThat(machines.covey(one, "mail test")).contains("accepted for delivery");
             }
         }
@@ -111,8 +111,8 @@ final class MasterSwapTest {
         /** In each stage one of the machines is killed, by turns, or one after the other. */
         void crashes(boolean both) {
             for (int i = 0; i < STAGES.size(); i++) {
-                List<Host> byTurns = i % 2 == 0 ? List.of(one, two) : List.of(two, one);
-                for (Host victim : both ? byTurns : List.of(byTurns.getFirst())) {
+                List<LabHost> byTurns = i % 2 == 0 ? List.of(one, two) : List.of(two, one);
+                for (LabHost victim : both ? byTurns : List.of(byTurns.getFirst())) {
                     swapped(STAGES.get(i), victim);
                 }
             }
@@ -152,13 +152,13 @@ final class MasterSwapTest {
             assertThat(machines.exit(one, "node rename two two")).isZero();
         }
 
-        private void swapped(String stage, Host... victims) {
-            Host to = active.equals(one) ? two : one;
+        private void swapped(String stage, LabHost... victims) {
+            LabHost to = active.equals(one) ? two : one;
             String id =
                     document("master swap %s -o json".formatted(to.name())).path("id").asString();
             until("it waits for its code", () -> state(id).equals("AwaitingCode"));
             machines.covey(active, "operation confirm --no-wait %s %s".formatted(id, code(id)));
-            for (Host victim : victims) {
+            for (LabHost victim : victims) {
                 until(stage, () -> reached(id, stage));
                 process(victim).signal("KILL");
                 process(victim).await(SHORT);
@@ -173,7 +173,7 @@ final class MasterSwapTest {
                     });
             assertThat(state(end.get())).as(end.toString()).isEqualTo("Succeeded");
             active = to;
-            Host old = to.equals(one) ? two : one;
+            LabHost old = to.equals(one) ? two : one;
             until(
                     old.name() + " is a worker",
                     () ->
@@ -202,9 +202,9 @@ final class MasterSwapTest {
         /** From whichever of the two is a master. */
         private JsonNode operation(String id) {
             try {
-                return Machines.asked(one, "operations/" + id);
+                return TestMachines.asked(one, "operations/" + id);
             } catch (RuntimeException e) {
-                return Machines.asked(two, "operations/" + id);
+                return TestMachines.asked(two, "operations/" + id);
             }
         }
 
@@ -222,7 +222,7 @@ final class MasterSwapTest {
             return Json.readTree(Json.utf8(machines.value(active, command)));
         }
 
-        private Running process(Host host) {
+        private RunningProcess process(LabHost host) {
             return Objects.requireNonNull(processes.get(host));
         }
     }

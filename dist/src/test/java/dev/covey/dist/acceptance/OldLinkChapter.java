@@ -2,7 +2,7 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.LabHost;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,15 +12,15 @@ final class OldLinkChapter {
     private static final Duration SHORT = Duration.ofSeconds(30);
     private static final String AUTHORITIES = "/var/lib/covey/pki/authorities.crt";
 
-    private final Cluster cluster;
-    private final Machines machines;
+    private final VpnTestCluster cluster;
+    private final TestMachines machines;
     private final String app;
-    private final Host first;
-    private final Host second;
-    private final Host third;
-    private final Host phone;
+    private final LabHost first;
+    private final LabHost second;
+    private final LabHost third;
+    private final LabHost phone;
 
-    OldLinkChapter(Cluster cluster, String app) {
+    OldLinkChapter(VpnTestCluster cluster, String app) {
         this.cluster = cluster;
         this.machines = cluster.machines();
         this.app = app;
@@ -35,10 +35,10 @@ final class OldLinkChapter {
         String link = createUser("loyal");
         String revoked = createUser("revoked");
         assertThat(link).startsWith("https://" + first.address() + ":8443/");
-        Cluster.until(
+        VpnTestCluster.until(
                 "any worker answers",
                 () -> status(link.replace(first.address(), third.address())) == 200);
-        String oldServer = new Subscriber(phone, link).worker();
+        String oldServer = new VpnSubscriber(phone, link).worker();
 
         machines.swap(first, second);
         machines.swap(second, third);
@@ -46,12 +46,12 @@ final class OldLinkChapter {
         // Only a refreshed profile works from here on.
         machines.covey(
                 third, "inbound delete on-%s --yes".formatted(cluster.worker(oldServer).name()));
-        Cluster.until(
+        VpnTestCluster.until(
                 "the profile changes",
-                () -> !new Subscriber(phone, link).worker().equals(oldServer));
-        Subscriber user = new Subscriber(phone, link);
+                () -> !new VpnSubscriber(phone, link).worker().equals(oldServer));
+        VpnSubscriber user = new VpnSubscriber(phone, link);
         user.start(app);
-        Cluster.until("traffic flows", () -> user.downloads(1_000_000));
+        VpnTestCluster.until("traffic flows", () -> user.downloads(1_000_000));
 
         nothingElseIsPublic();
         theCopyOutlivesARestart(link, revoked);
@@ -81,9 +81,9 @@ final class OldLinkChapter {
     }
 
     private void theCopyOutlivesARestart(String link, String revoked) {
-        Cluster.until("the other link is relayed", () -> status(revoked) == 200);
+        VpnTestCluster.until("the other link is relayed", () -> status(revoked) == 200);
         machines.covey(third, "user revoke revoked --yes");
-        Cluster.until(
+        VpnTestCluster.until(
                 "its copy is deleted",
                 () -> first.run("ls /var/lib/covey/agent/subscriptions").lines().count() == 1);
 
@@ -92,7 +92,7 @@ final class OldLinkChapter {
         first.run("nft add rule inet cut out tcp dport 8443-8445 drop");
         cluster.restart(first);
 
-        Cluster.until("the copy is served", () -> status(link) == 200);
+        VpnTestCluster.until("the copy is served", () -> status(link) == 200);
         assertThat(status(revoked)).isEqualTo(503);
     }
 

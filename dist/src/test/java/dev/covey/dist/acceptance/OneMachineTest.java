@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.App;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -20,16 +20,16 @@ final class OneMachineTest {
     private static final String ADDRESS = "10.77.0.1";
     private static final String DATA = "/var/lib/covey";
 
-    private Lab lab;
-    private Host host;
+    private NamespaceLab lab;
+    private LabHost host;
     private String covey;
 
     @BeforeEach
     void machine() {
-        lab = Lab.open();
+        lab = NamespaceLab.open();
         host = lab.host("one", 1);
-        host.run("cp -a %s /opt/own && chmod -R go+rX /opt/own".formatted(App.home()));
-        String xray = Machines.program("xray", "COVEY_XRAY");
+        host.run("cp -a %s /opt/own && chmod -R go+rX /opt/own".formatted(BuiltProgram.home()));
+        String xray = TestMachines.program("xray", "COVEY_XRAY");
         covey =
                 "env JAVA_HOME=%s COVEY_XRAY=%s /opt/own/bin/covey "
                         .formatted(System.getProperty("java.home"), xray);

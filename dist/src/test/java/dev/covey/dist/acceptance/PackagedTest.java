@@ -2,10 +2,10 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.App;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -25,13 +25,13 @@ final class PackagedTest {
             "find /etc /opt /usr /var -xdev -path /usr/share/bash-completion -prune -o -iname"
                     + " '*covey*' -print | sort";
 
-    private Lab lab;
-    private Host host;
+    private NamespaceLab lab;
+    private LabHost host;
 
     /** Packs what Maven built, as {@code ./dev package} does, and takes Java away. */
     @BeforeEach
     void pack() {
-        lab = Lab.open();
+        lab = NamespaceLab.open();
         host = lab.host("one", 1);
         Path root = Path.of("..").toAbsolutePath().normalize();
         host.run(
@@ -43,9 +43,9 @@ final class PackagedTest {
                 """
                         .formatted(
                                 root,
-                                App.home(),
+                                BuiltProgram.home(),
                                 System.getProperty("java.home"),
-                                Machines.program("xray", "COVEY_XRAY")));
+                                TestMachines.program("xray", "COVEY_XRAY")));
         host.run("mount -t tmpfs none /usr/lib/jvm");
     }
 
@@ -74,7 +74,7 @@ final class PackagedTest {
     private void runs(String covey, String data) {
         assertThat(host.run(NOTHING_SET + covey + "--version")).startsWith("covey ");
         String here = " --data-dir " + data;
-        Running up = host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
+        RunningProcess up = host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
         Awaitility.await(covey + "up")
                 .atMost(SOON)
                 .until(() -> !up.alive() || up.output().contains("Ctrl-C to stop"));

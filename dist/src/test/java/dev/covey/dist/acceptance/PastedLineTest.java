@@ -2,11 +2,11 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.bundle.Bundle;
-import dev.covey.dist.lab.App;
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.bundle.PackageBuilder;
+import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
 import java.io.IOException;
@@ -37,15 +37,15 @@ final class PastedLineTest {
     @TempDir Path work;
 
     @SuppressWarnings("NullAway.Init") // the test's first step
-    private Host master;
+    private LabHost master;
 
     @SuppressWarnings("NullAway.Init")
-    private Host bare;
+    private LabHost bare;
 
     @Test
     void aBareServerJoinsByOnePastedLineAndIsBareAgainAfterUninstall() {
-        try (Lab lab = Lab.open()) {
-            Running node = startMaster(lab);
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            RunningProcess node = startMaster(lab);
             bare = bareHost(lab);
             try {
                 aLineForAnotherClusterIsRefused();
@@ -65,20 +65,20 @@ final class PastedLineTest {
     }
 
     /** A master that runs from the package, as every machine but a developer's does. */
-    private Running startMaster(Lab lab) {
-        String xray = Machines.program("xray", "COVEY_XRAY");
-        Path tarball = new Bundle(App.home(), work).tarball().file();
+    private RunningProcess startMaster(NamespaceLab lab) {
+        String xray = TestMachines.program("xray", "COVEY_XRAY");
+        Path tarball = new PackageBuilder(BuiltProgram.home(), work).tarball().file();
         master = lab.host("master", 1, "/usr/lib/jvm");
         master.run(SOON, "mkdir -p /opt/own && tar -C /opt/own -xzf " + tarball);
-        Running node = master.start("up", "env COVEY_XRAY=" + xray + " " + PROGRAM + "up");
+        RunningProcess node = master.start("up", "env COVEY_XRAY=" + xray + " " + PROGRAM + "up");
         Awaitility.await("the master is up")
                 .atMost(SOON)
                 .until(() -> node.output().contains("Ports to open"));
         return node;
     }
 
-    private static Host bareHost(Lab lab) {
-        Host host =
+    private static LabHost bareHost(NamespaceLab lab) {
+        LabHost host =
                 lab.host(
                         "bare",
                         2,

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,8 @@ final class PublicCertificateTest {
 
     @Test
     void mastersShowWhatAnAcmeServiceIssues() {
-        String pebble = Machines.program("pebble", "COVEY_PEBBLE");
-        Machines.play(
+        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
+        TestMachines.play(
                 machines -> {
                     new Town(machines).tell(pebble);
                 });
@@ -30,24 +30,24 @@ final class PublicCertificateTest {
 
     @Test
     void aFormerMasterOrdersACertificateForItsOwnName() {
-        String pebble = Machines.program("pebble", "COVEY_PEBBLE");
-        Machines.play(machines -> new Town(machines).swapKeepsLinkTrusted(pebble));
+        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
+        TestMachines.play(machines -> new Town(machines).swapKeepsLinkTrusted(pebble));
     }
 
     private static final class Town {
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
-        private final Host front;
-        private final Host service;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost front;
+        private final LabHost service;
 
-        Town(Machines machines) {
+        Town(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             front = machines.host("front", 3);
             service = machines.host("service", 40);
-            for (Host host : List.of(one, two, front, service)) {
+            for (LabHost host : List.of(one, two, front, service)) {
                 host.run(
                         "printf '10.77.0.1 one.example.org\\n"
                                 + "10.77.0.2 two.example.org\\n"
@@ -60,7 +60,7 @@ final class PublicCertificateTest {
 
         void tell(String pebble) {
             start(pebble);
-            Machines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
                     .contains("Expected a master with a DNS name as its public address");
             machines.covey(one, "node update one --public-address one.example.org");
@@ -85,12 +85,12 @@ final class PublicCertificateTest {
             service.run(
                     "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem"
                             + " https://127.0.0.1:15000/roots/0");
-            Machines.ready(
+            TestMachines.ready(
                     one,
                     machines.start(one, "first", "create lab --public-address one.example.org"));
             machines.covey(one, "cert acme --agree " + SERVICE);
             String string = machines.value(one, "join-info --role worker");
-            Machines.ready(two, machines.start(two, "join", "join --node-name two " + string));
+            TestMachines.ready(two, machines.start(two, "join", "join --node-name two " + string));
             machines.covey(one, "user create anna");
             String fetch =
                     "curl -fs -m 15 --cacert /root/root.pem "
@@ -116,9 +116,9 @@ final class PublicCertificateTest {
         /** Nobody runs its instances here: who leads to them answers the service. */
         private void aShopHasOneToo() {
             String string = machines.value(one, "join-info --role worker");
-            Machines.ready(
+            TestMachines.ready(
                     front, machines.start(front, "join", "join --node-name front " + string));
-            Podman.image(one, "/root/web.tar");
+            PodmanSetup.image(one, "/root/web.tar");
             machines.covey(one, "image import web /root/web.tar");
             machines.covey(one, "flavor create small --memory 64MiB");
             machines.covey(
@@ -149,19 +149,19 @@ final class PublicCertificateTest {
 
         /** A real name server is told, and told again when it is gone. */
         private void theShopHasAName() {
-            Nameserver dns = Nameserver.on(machines.host("dns", 53));
+            BindServer dns = BindServer.on(machines.host("dns", 53));
             one.run("cat >/root/covey.key <<'END'\n" + dns.key() + "\nEND");
             machines.covey(
                     one,
                     "address set --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/covey.key"
-                            .formatted(Nameserver.NAME));
+                            .formatted(BindServer.NAME));
             dns.serves(service);
-            String name = "shop." + Nameserver.NAME;
+            String name = "shop." + BindServer.NAME;
             until(
                     "its name leads there",
-                    () -> Nameserver.addresses(service, name).equals(List.of(front.address())));
+                    () -> BindServer.addresses(service, name).equals(List.of(front.address())));
             machines.covey(one, "cluster delete shop --yes");
-            until("its name is gone", () -> Nameserver.addresses(service, name).isEmpty());
+            until("its name is gone", () -> BindServer.addresses(service, name).isEmpty());
         }
 
         /** Its names are those in its hosts file; it tests them at once, without a pause. */
@@ -186,17 +186,17 @@ final class PublicCertificateTest {
 
         private void join() {
             String string = machines.value(one, "join-info --role master");
-            Running joined =
+            RunningProcess joined =
                     machines.start(
                             two,
                             "join",
                             "join --node-name two --public-address two.example.org " + string);
-            Machines.ready(two, joined);
+            TestMachines.ready(two, joined);
         }
 
         /** To who says which host it wants, as browsers do, and to who does not. */
         private void bothShow(String issuer, String... names) {
-            for (Host master : List.of(one, two)) {
+            for (LabHost master : List.of(one, two)) {
                 until(
                         master.name() + " shows one by " + issuer,
                         () -> {

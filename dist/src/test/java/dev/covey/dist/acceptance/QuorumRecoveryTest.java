@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void oneOfThreeMastersGoesOnAloneAndTheLostAreRefusedWithWhatOnlyTheyHave() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     Tale tale = new Tale(machines);
                     tale.twoDieWithAWriteOfTheirOwn();
@@ -40,24 +40,24 @@ final class QuorumRecoveryTest {
 
     /** The steps, in their order. */
     private static final class Tale {
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
-        private final Host three;
-        private final Host worker;
-        private final Running work;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost three;
+        private final LabHost worker;
+        private final RunningProcess work;
         private final String subscription;
         private final String oldString;
-        private Running third;
+        private RunningProcess third;
 
-        Tale(Machines machines) {
+        Tale(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             three = machines.host("three", 3);
             worker = machines.host("work", 4);
-            Running _ = Machines.ready(one, machines.start(one, "first", "create lab --no-worker"));
-            Running _ = join(two, "join", "master");
+            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            RunningProcess _ = join(two, "join", "master");
             third = join(three, "join", "master");
             work = join(worker, "join", "worker");
             until("three vote", () -> masters(one).at("/quorum/reached").asInt() == 3);
@@ -68,22 +68,22 @@ final class QuorumRecoveryTest {
             oldString = machines.value(one, "join-info --role worker --uses 5");
             until(
                     "all know the user",
-                    () -> Machines.asked(three, "users").toString().contains("anna"));
+                    () -> TestMachines.asked(three, "users").toString().contains("anna"));
         }
 
-        private Running join(Host host, String label, String role) {
+        private RunningProcess join(LabHost host, String label, String role) {
             String string = machines.value(one, "join-info --role " + role);
             return joined(host, label, string);
         }
 
-        private Running joined(Host host, String label, String string) {
-            return Machines.ready(
+        private RunningProcess joined(LabHost host, String label, String string) {
+            return TestMachines.ready(
                     host,
                     machines.start(host, label, "join --node-name " + host.name() + " " + string));
         }
 
-        private JsonNode masters(Host host) {
-            return Machines.asked(host, "masters");
+        private JsonNode masters(LabHost host) {
+            return TestMachines.asked(host, "masters");
         }
 
         private int subscribed() {
@@ -107,7 +107,7 @@ final class QuorumRecoveryTest {
         void theFounderWaitsForTheOthers() {
             three.unplug();
             one.boot();
-            Running _ = machines.start(one, "alone", "server");
+            RunningProcess _ = machines.start(one, "alone", "server");
             until(
                     "it says what to do",
                     () -> machines.tried(one, "status").contains("covey quorum recover"));
@@ -146,7 +146,7 @@ final class QuorumRecoveryTest {
             assertThat(done).contains("epoch 2 has begun with 'three' alone", "is kept in");
             assertThat(machines.tried(three, "quorum recover")).contains("Can be lost: nothing");
             long began = System.nanoTime();
-            third = Machines.ready(three, machines.start(three, "recovered", "server"));
+            third = TestMachines.ready(three, machines.start(three, "recovered", "server"));
             until("it is written again", () -> machines.writes(three, "after"));
             System.out.printf(
                     "written %d ms after the survivor was started%n",
@@ -164,7 +164,7 @@ final class QuorumRecoveryTest {
             assertThat(machines.covey(three, "nodes -o json"))
                     .contains("\"three\"", "\"work\"")
                     .doesNotContain("\"one\"", "\"two\"");
-            Host late = machines.host("late", 9);
+            LabHost late = machines.host("late", 9);
             assertThat(machines.exit(late, "join " + oldString)).isNotZero();
             assertThat(machines.covey(three, "nodes")).doesNotContain("late");
         }
@@ -178,16 +178,16 @@ final class QuorumRecoveryTest {
 
         /** Both at once: together they have a majority of the masters that they know. */
         void theLostAreRefusedAndTellWhatOnlyTheyHave() {
-            List<Host> lost = List.of(one, two);
-            lost.forEach(Host::boot);
-            List<Running> back =
+            List<LabHost> lost = List.of(one, two);
+            lost.forEach(LabHost::boot);
+            List<RunningProcess> back =
                     lost.stream().map(host -> machines.start(host, "back", "server")).toList();
-            for (Running each : back) {
+            for (RunningProcess each : back) {
                 assertThat(each.await(BOUND)).isNotZero();
                 assertThat(each.output()).contains("began epoch 2", "quorum diverged");
                 assertThat(each.output()).containsAnyOf("'three'", "10.77.0.3");
             }
-            for (Host host : lost) {
+            for (LabHost host : lost) {
                 String only = machines.covey(host, "quorum diverged");
                 System.out.println(only);
                 assertThat(only).contains("Only here is this", "created  route", "theirs", "root@");
@@ -200,7 +200,7 @@ final class QuorumRecoveryTest {
         }
 
         void theyComeBackAnew() {
-            for (Host host : List.of(one, two)) {
+            for (LabHost host : List.of(one, two)) {
                 assertThat(machines.covey(host, "leave --yes")).contains("has left");
                 assertThat(host.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
                 joined(host, "again", machines.value(three, "join-info --role master"));

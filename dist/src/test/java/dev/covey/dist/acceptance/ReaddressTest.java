@@ -1,9 +1,9 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
+import dev.covey.dist.lab.LabHost;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -28,9 +28,9 @@ final class ReaddressTest {
     }
 
     private static void tell(SharedCluster cluster) {
-        Machines machines = cluster.machines;
-        Host one = cluster.one;
-        Host three = cluster.three;
+        TestMachines machines = cluster.machines;
+        LabHost one = cluster.one;
+        LabHost three = cluster.three;
         machines.covey(one, "quorum show");
 
         machines.covey(one, "node readdress three --link0 " + NEW);
@@ -67,7 +67,7 @@ final class ReaddressTest {
         return false;
     }
 
-    private static JsonNode quorum(Machines machines, Host host) {
+    private static JsonNode quorum(TestMachines machines, LabHost host) {
         return Json.readTree(Json.utf8(machines.covey(host, "quorum show -o json")));
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,20 +19,20 @@ final class RestoreTest {
 
     @Test
     void anotherMachineTakesThePlaceOfTheLostMaster() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     tell(machines);
                 });
     }
 
-    private static void tell(Machines machines) {
-        Host one = machines.host("one", 1);
-        Host two = machines.host("two", 2);
-        Host work = machines.host("work", 4);
-        Running _ = Machines.ready(one, machines.start(one, "first", "create lab"));
+    private static void tell(TestMachines machines) {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        LabHost work = machines.host("work", 4);
+        RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab"));
         String join = machines.value(one, "join-info --role worker");
-        Running worker =
-                Machines.ready(work, machines.start(work, "join", "join --node-name work " + join));
+        RunningProcess worker =
+                TestMachines.ready(work, machines.start(work, "join", "join --node-name work " + join));
         machines.covey(one, "route create berlin");
         machines.covey(one, "user create anna --route berlin");
         String link = machines.value(one, "user link anna");
@@ -56,8 +56,8 @@ final class RestoreTest {
         assertThat(two.tried(BOUND, wrong)).contains("it does not match");
         assertThat(two.exitOf(SHORT, "test -e /var/lib/covey/node.json")).isNotZero();
         two.run("printf 'an iron, often' > /root/passphrase");
-        Running restored =
-                Machines.ready(
+        RunningProcess restored =
+                TestMachines.ready(
                         two,
                         machines.start(
                                 two,
@@ -77,25 +77,25 @@ final class RestoreTest {
         worker.signal("TERM");
         assertThat(worker.await(BOUND)).isNotNegative();
         assertThat(machines.covey(work, "reconnect " + two.address())).contains("Done");
-        Running _ = Machines.ready(work, machines.start(work, "again", "server"));
+        RunningProcess _ = TestMachines.ready(work, machines.start(work, "again", "server"));
         until("the worker is heard", () -> heard(machines, two));
         assertThat(machines.tried(two, "backup restore /root/saved")).contains("holds 'one'");
         aCopyOfTheDirectoryIsABackup(machines, two, restored);
     }
 
-    private static void aCopyOfTheDirectoryIsABackup(Machines machines, Host two, Running node) {
+    private static void aCopyOfTheDirectoryIsABackup(TestMachines machines, LabHost two, RunningProcess node) {
         String restore = "backup restore --from-dir /root/copy";
         machines.covey(two, "route create after");
         node.signal("TERM");
         assertThat(node.await(BOUND)).isNotNegative();
         two.run("mv /var/lib/covey /root/copy");
         assertThat(machines.tried(two, restore + " /root/saved")).contains("not both");
-        Running _ = Machines.ready(two, machines.start(two, "copied", restore));
+        RunningProcess _ = TestMachines.ready(two, machines.start(two, "copied", restore));
         assertThat(machines.covey(two, "route list")).contains("berlin", "after");
         assertThat(machines.covey(two, "status")).containsPattern("Epoch +3");
     }
 
-    private static boolean heard(Machines machines, Host master) {
+    private static boolean heard(TestMachines machines, LabHost master) {
         return machines.covey(master, "node show work -o json").contains("\"live\":{");
     }
 }

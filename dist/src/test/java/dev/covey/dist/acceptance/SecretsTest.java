@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class SecretsTest {
 
     @Test
     void secretsStayWhereTheyBelong() {
-        try (Lab lab = Lab.open()) {
+        try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab);
             try {
                 story.tell();
@@ -36,28 +36,28 @@ final class SecretsTest {
     }
 
     private static final class Story {
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
         private final Map<String, String> secrets = new LinkedHashMap<>();
         private final Map<String, String> places = new LinkedHashMap<>();
 
-        Story(Lab lab) {
-            machines = new Machines(lab);
+        Story(NamespaceLab lab) {
+            machines = new TestMachines(lab);
             one = machines.host("one", 1);
             two = machines.host("two", 2);
         }
 
         void tell() {
             serversLogin();
-            List<Running> watchers = List.of(watch(one), watch(two));
-            Running server = machines.start(one, "server", "create lab");
-            Cluster.until("ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
+            List<RunningProcess> watchers = List.of(watch(one), watch(two));
+            RunningProcess server = machines.start(one, "server", "create lab");
+            VpnTestCluster.until("ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
             people();
             inbound();
             connect();
             keys();
-            watchers.forEach(Running::close);
+            watchers.forEach(RunningProcess::close);
             places.put("output of the server", server.output());
             files();
             answers();
@@ -74,7 +74,7 @@ final class SecretsTest {
             remember(one, "SSH key", "sed -n 3p /root/key");
         }
 
-        private Running watch(Host host) {
+        private RunningProcess watch(LabHost host) {
             return host.start(
                     "watch",
                     "bash -c 'while sleep 0.1; do cat /proc/[0-9]*/{cmdline,environ}; done"
@@ -97,7 +97,7 @@ final class SecretsTest {
             machines.covey(one, inbound + " --route west --force");
             machines.covey(one, "inbound update in1 --no-probes"); // That site does not exist.
             Pattern link = Pattern.compile("vless://([0-9a-f-]{36})@");
-            Cluster.until(
+            VpnTestCluster.until(
                     "a link",
                     () -> {
                         Matcher found =
@@ -131,7 +131,7 @@ final class SecretsTest {
         }
 
         private void keys() {
-            for (Host host : List.of(one, two)) {
+            for (LabHost host : List.of(one, two)) {
                 remember(host, "node key", "sed -n 2p " + DATA + "/pki/node.key");
             }
             remember(one, "authority's key", "sed -n 2p " + DATA + "/pki/ca.key");
@@ -143,7 +143,7 @@ final class SecretsTest {
         }
 
         private void files() {
-            for (Host host : List.of(one, two)) {
+            for (LabHost host : List.of(one, two)) {
                 // The package for servers that are brought in is nobody's secret; it is unpacked
                 // with the modes that a program has.
                 String rest = DATA + "/package -prune -o ! -type l -perm /077 -print";
@@ -193,11 +193,11 @@ final class SecretsTest {
         }
 
         /** What was written on this host; its root is an overlay of the machine's. */
-        private static String text(Host host, String paths) {
+        private static String text(LabHost host, String paths) {
             return host.run("find " + paths + " -type f -newer /etc/hosts -exec cat {} +");
         }
 
-        private void remember(Host host, String what, String command) {
+        private void remember(LabHost host, String what, String command) {
             String output = host.run(command).strip();
             secrets.put(
                     what + " of " + host.name(), output.substring(output.lastIndexOf('\n') + 1));

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ final class SharedCluster {
 
     private static @Nullable SharedCluster idle;
 
-    private final Lab lab = Lab.open();
-    private final Map<Host, Running> processes = new HashMap<>();
+    private final NamespaceLab lab = NamespaceLab.open();
+    private final Map<LabHost, RunningProcess> processes = new HashMap<>();
 
-    final Machines machines = new Machines(lab);
-    final Host one = machines.host("one", 1);
-    final Host two = machines.host("two", 2);
-    final Host three = machines.host("three", 3);
+    final TestMachines machines = new TestMachines(lab);
+    final LabHost one = machines.host("one", 1);
+    final LabHost two = machines.host("two", 2);
+    final LabHost three = machines.host("three", 3);
 
     private SharedCluster() {}
 
@@ -66,30 +66,30 @@ final class SharedCluster {
         }
         until(
                 "three vote",
-                () -> Machines.asked(one, "masters").at("/quorum/reached").asInt() == 3);
+                () -> TestMachines.asked(one, "masters").at("/quorum/reached").asInt() == 3);
         until(
                 "one is active",
                 () -> {
                     String _ = machines.tried(one, "master transfer one");
-                    return Machines.answer(one, "/readyz").path("role").asString().equals("active");
+                    return TestMachines.answer(one, "/readyz").path("role").asString().equals("active");
                 });
     }
 
-    List<Host> masters() {
+    List<LabHost> masters() {
         return List.of(one, two, three);
     }
 
     /** Joins a host under its own name and waits until it is ready. */
-    void join(Host host, String role) {
+    void join(LabHost host, String role) {
         start(host, "join " + machines.value(one, "join-info --role " + role));
     }
 
     /** Runs a node with a command such as {@code server} and waits until it is ready. */
-    void start(Host host, String command) {
-        processes.put(host, Machines.ready(host, machines.start(host, "node", command)));
+    void start(LabHost host, String command) {
+        processes.put(host, TestMachines.ready(host, machines.start(host, "node", command)));
     }
 
-    Running process(Host host) {
+    RunningProcess process(LabHost host) {
         return Objects.requireNonNull(processes.get(host));
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,20 +14,20 @@ final class SingletonTest {
 
     @Test
     void theOldOneIsDeadBeforeTheNewOneStarts() {
-        Machines.needPodman();
-        Machines.play(
+        TestMachines.needPodman();
+        TestMachines.play(
                 machines -> {
                     new Story(machines).tell();
                 });
     }
 
     private static final class Story {
-        private final Machines machines;
-        private final Host master;
-        private final Host one;
-        private final Host two;
+        private final TestMachines machines;
+        private final LabHost master;
+        private final LabHost one;
+        private final LabHost two;
 
-        Story(Machines machines) {
+        Story(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             one = machines.host("one", 2);
@@ -35,20 +35,20 @@ final class SingletonTest {
         }
 
         void tell() {
-            Machines.ready(master, machines.start(master, "first", "create lab --no-worker"));
-            Podman.image(master, "/root/web.tar");
+            TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+            PodmanSetup.image(master, "/root/web.tar");
             machines.covey(master, "image import web /root/web.tar");
             machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
-            Running agent = joined(one);
+            RunningProcess agent = joined(one);
             until(
                     "the worker says what it has",
                     () ->
                             machines.exit(
                                             master,
-                                            "instance create db --class singleton" + Beats.RUN)
+                                            "instance create db --class singleton" + HeartbeatInstance.RUN)
                                     == 0);
-            Running other = joined(two);
-            until("it runs", () -> !Beats.of(one).isEmpty());
+            RunningProcess other = joined(two);
+            until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());
 
             one.unplug();
             moves("unplugged", one, two);
@@ -65,18 +65,18 @@ final class SingletonTest {
             assertThat(machines.covey(master, "instance explain db")).contains("after 'one' was");
         }
 
-        private Running joined(Host host) {
-            Podman.prepare(host);
+        private RunningProcess joined(LabHost host) {
+            PodmanSetup.prepare(host);
             String string = machines.value(master, "join-info --role worker");
             String join = "join --node-name %s %s".formatted(host.name(), string);
-            return Machines.ready(host, machines.start(host, "join", join));
+            return TestMachines.ready(host, machines.start(host, "join", join));
         }
 
-        private static void moves(String how, Host from, Host to) {
-            double lost = Beats.now(from);
-            until("it runs elsewhere: " + how, () -> !Beats.of(to).isEmpty());
-            double last = Beats.of(from).getLast();
-            double first = Beats.of(to).getFirst();
+        private static void moves(String how, LabHost from, LabHost to) {
+            double lost = HeartbeatInstance.now(from);
+            until("it runs elsewhere: " + how, () -> !HeartbeatInstance.of(to).isEmpty());
+            double last = HeartbeatInstance.of(from).getLast();
+            double first = HeartbeatInstance.of(to).getFirst();
             System.out.printf(
                     "%s: ended after %.1f s, served again after %.1f s%n",
                     how, last - lost, first - lost);

@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,13 +29,13 @@ final class SoakCluster {
             for each in blue green; do echo $each done >www/version; tar -cf /root/$each.tar .; done
             """;
 
-    final List<Host> workers;
-    final Host client;
-    final Host internet;
-    private final Machines machines;
-    private final Host master;
+    final List<LabHost> workers;
+    final LabHost client;
+    final LabHost internet;
+    private final TestMachines machines;
+    private final LabHost master;
 
-    SoakCluster(Machines machines) {
+    SoakCluster(TestMachines machines) {
         this.machines = machines;
         master = machines.host("master", 1);
         workers =
@@ -48,21 +48,21 @@ final class SoakCluster {
     }
 
     void start() {
-        Running first = machines.start(master, "first", "create lab --no-worker");
+        RunningProcess first = machines.start(master, "first", "create lab --no-worker");
         internet.address(SoakClient.WEB_SERVER + "/24");
         machines.startSite(internet, 443);
         machines.startWeb(internet);
-        Podman.image(master, "/root/web.tar");
+        PodmanSetup.image(master, "/root/web.tar");
         master.run(IMAGES);
-        Machines.ready(master, first);
+        TestMachines.ready(master, first);
         workers.getFirst().startSystemd();
-        List<Running> joins = workers.stream().map(this::join).toList();
+        List<RunningProcess> joins = workers.stream().map(this::join).toList();
         covey("image import blue /root/blue.tar");
         covey("image import green /root/green.tar");
         covey("flavor create small --cpu 0.2 --memory 64MiB");
         joins.forEach(
                 join -> assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
-        for (Host worker : workers) {
+        for (LabHost worker : workers) {
             covey("route create " + worker.name());
             covey(
                     "inbound create %1$s --node %1$s --route %1$s --masquerade %2$s"
@@ -78,9 +78,9 @@ final class SoakCluster {
         startApp("xray", "COVEY_XRAY", "two", "s/^\\[//; s/]$//", 10808);
     }
 
-    private Running join(Host worker) {
+    private RunningProcess join(LabHost worker) {
         worker.route("11.77.0.0/24 dev eth0");
-        Podman.prepare(worker);
+        PodmanSetup.prepare(worker);
         return machines.start(
                 worker,
                 "join",
@@ -96,7 +96,7 @@ final class SoakCluster {
                         .formatted(machines.value(master, "user link " + app), app, edit);
         until(app + " has a server", () -> client.run(fetch).contains("vless"));
         client.start(
-                app, "%s run -c /root/%s.json".formatted(Machines.program(app, variable), app));
+                app, "%s run -c /root/%s.json".formatted(TestMachines.program(app, variable), app));
         until(
                 app + " connects",
                 () ->
@@ -112,7 +112,7 @@ final class SoakCluster {
     }
 
     /** Runs a command that ends a worker's agent, and waits for the next agent. */
-    void replaceAgent(Host worker, String command) {
+    void replaceAgent(LabHost worker, String command) {
         String daemons = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
         String before = worker.run(daemons);
         String agent = worker.run("cat /var/lib/covey/run/ready").strip();
@@ -123,22 +123,22 @@ final class SoakCluster {
         assertThat(worker.run(daemons).lines()).as("daemons").containsAll(before.lines().toList());
     }
 
-    void powerOn(Host worker) {
+    void powerOn(LabHost worker) {
         worker.boot();
-        Podman.prepare(worker);
+        PodmanSetup.prepare(worker);
         if (worker.exitOf(SHORT, "pgrep -f '[s]upervise.sh'") != 0) {
             machines.start(worker, "again", "server");
         }
     }
 
     JsonNode web() {
-        return Machines.answer(master, "/v1/clusters")
+        return TestMachines.answer(master, "/v1/clusters")
                 .path("items")
                 .valueStream()
                 .filter(cluster -> cluster.path("name").asString("").equals("web"))
                 .map(
                         cluster ->
-                                Machines.answer(
+                                TestMachines.answer(
                                                 master,
                                                 "/v1/clusters/web/" + cluster.path("id").asString())
                                         .path("elastic"))
@@ -148,7 +148,7 @@ final class SoakCluster {
 
     /** Includes instances that only finish their requests. */
     JsonNode instances() {
-        return Machines.asked(master, "instances").path("items");
+        return TestMachines.asked(master, "instances").path("items");
     }
 
     List<String> offeredBalancers() {
@@ -168,7 +168,7 @@ final class SoakCluster {
     }
 
     long bytesCounted() {
-        return Machines.asked(master, "users")
+        return TestMachines.asked(master, "users")
                 .path("items")
                 .valueStream()
                 .mapToLong(user -> user.path("usedBytes").asLong())

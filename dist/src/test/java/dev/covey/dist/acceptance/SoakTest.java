@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -28,8 +28,8 @@ final class SoakTest {
     }
 
     private static void soak(int rounds) {
-        Machines.needPodman();
-        Machines.play(
+        TestMachines.needPodman();
+        TestMachines.play(
                 machines -> {
                     SoakCluster cluster = new SoakCluster(machines);
                     try (TaskRunner tasks = new TaskRunner("soak")) {
@@ -55,8 +55,8 @@ final class SoakTest {
         private static final String ROW = "%-34s %7s %9s %7s %12s %9s %4s%n";
 
         private final SoakCluster cluster;
-        private final Running traffic;
-        private final Host victim;
+        private final RunningProcess traffic;
+        private final LabHost victim;
         private final StringBuilder table =
                 new StringBuilder(
                         ROW.formatted(
@@ -71,7 +71,7 @@ final class SoakTest {
         private int reported;
         private long powerBackNanos = Long.MIN_VALUE;
 
-        Run(SoakCluster cluster, Running traffic) {
+        Run(SoakCluster cluster, RunningProcess traffic) {
             this.cluster = cluster;
             this.traffic = traffic;
             this.victim = cluster.workers.getLast();
@@ -100,7 +100,7 @@ final class SoakTest {
         }
 
         private void round(String image) {
-            Host systemd = cluster.workers.getFirst();
+            LabHost systemd = cluster.workers.getFirst();
             step(
                     "kill -9 of two agents",
                     () ->
@@ -121,7 +121,7 @@ final class SoakTest {
 
         private void drainAndResume() {
             List<String> before = cluster.offeredBalancers();
-            Host worker =
+            LabHost worker =
                     cluster.workers.stream()
                             .filter(each -> before.contains(each.address()))
                             .findFirst()
@@ -172,7 +172,7 @@ final class SoakTest {
                     && cluster.instances().size() == size;
         }
 
-        private boolean hasInstance(Host worker) {
+        private boolean hasInstance(LabHost worker) {
             return cluster.instances().findValuesAsString("nodeName").contains(worker.name());
         }
 

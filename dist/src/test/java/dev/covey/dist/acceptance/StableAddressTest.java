@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class StableAddressTest {
     @Test
     void whoeverComesByAStableAddressOutlivesTheActiveMaster() throws IOException {
         String balancing = documented("frontend covey");
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     new Village(machines).tell(balancing);
                 });
@@ -52,13 +52,13 @@ final class StableAddressTest {
 
     /** The masters, a worker, and a client that knows only what stays. */
     private static final class Village {
-        private final Machines machines;
-        private final Map<Host, Running> masters = new LinkedHashMap<>();
-        private final Host one;
-        private final Host worker;
-        private final Host client;
+        private final TestMachines machines;
+        private final Map<LabHost, RunningProcess> masters = new LinkedHashMap<>();
+        private final LabHost one;
+        private final LabHost worker;
+        private final LabHost client;
 
-        Village(Machines machines) {
+        Village(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             worker = machines.host("worker", 4);
@@ -66,11 +66,11 @@ final class StableAddressTest {
         }
 
         void tell(String balancing) {
-            Nameserver dns = Nameserver.on(machines.host("dns", 53));
+            BindServer dns = BindServer.on(machines.host("dns", 53));
             threeMasters();
-            Host balancer = machines.host("balancer", 30);
+            LabHost balancer = machines.host("balancer", 30);
             balancer.run("cat >/root/haproxy.cfg <<'END'\n" + balancing + "\nEND");
-            String haproxy = Machines.program("haproxy", "COVEY_HAPROXY");
+            String haproxy = TestMachines.program("haproxy", "COVEY_HAPROXY");
             balancer.start("haproxy", haproxy + " -db -f /root/haproxy.cfg");
 
             refusesWhatIsTaken();
@@ -78,18 +78,18 @@ final class StableAddressTest {
             machines.covey(
                     one,
                     "address set --virtual-ip %s --balancer %s --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/covey.key"
-                            .formatted(VIRTUAL_IP, BALANCER, Nameserver.NAME));
+                            .formatted(VIRTUAL_IP, BALANCER, BindServer.NAME));
             until("one holds the address", () -> holders(List.of()).size() == 1);
             dns.serves(client);
-            List<String> all = masters.keySet().stream().map(Host::address).sorted().toList();
-            until("the name leads to all", () -> Nameserver.addresses(client).equals(all));
+            List<String> all = masters.keySet().stream().map(LabHost::address).sorted().toList();
+            until("the name leads to all", () -> BindServer.addresses(client).equals(all));
             machines.covey(one, "address set --dns-zone " + ZONE);
             balancer.run(
                     "printf 'nameserver 10.77.0.2\\nnameserver 10.77.0.3\\n' >/etc/resolv.conf");
             aWorkerKnowsNoOtherWay();
             aClientKnowsNoOtherWay();
 
-            Host old = active();
+            LabHost old = active();
             until("the zone names it", () -> named(balancer).equals(old.address()));
             frozen(old);
             reachedAtAll("another is active");
@@ -101,30 +101,30 @@ final class StableAddressTest {
                                             .contains("Ready"));
             until(
                     "the name leads to the others",
-                    () -> !Nameserver.addresses(client).contains(old.address()));
+                    () -> !BindServer.addresses(client).contains(old.address()));
             until("the zone names another", () -> !named(balancer).equals(old.address()));
             thawed(old);
             reachedAtAll("it is back");
         }
 
         /** What the masters themselves say who the active one is. */
-        private static String named(Host asking) {
+        private static String named(LabHost asking) {
             return asking.run("getent ahostsv4 active." + ZONE + " | head -n 1 | cut -d' ' -f1")
                     .strip();
         }
 
         private void threeMasters() {
-            Running first = machines.start(one, "first", "create lab --no-worker");
-            masters.put(one, Machines.ready(one, first));
+            RunningProcess first = machines.start(one, "first", "create lab --no-worker");
+            masters.put(one, TestMachines.ready(one, first));
             for (int i = 2; i <= 3; i++) {
-                Host host = machines.host("m" + i, i);
+                LabHost host = machines.host("m" + i, i);
                 String string = machines.value(one, "join-info --role master");
-                Running joined = machines.start(host, "join", "join " + string);
-                masters.put(host, Machines.ready(host, joined));
+                RunningProcess joined = machines.start(host, "join", "join " + string);
+                masters.put(host, TestMachines.ready(host, joined));
             }
             until(
                     "three vote",
-                    () -> Machines.asked(one, "masters").at("/quorum/voters").asInt() == 3);
+                    () -> TestMachines.asked(one, "masters").at("/quorum/voters").asInt() == 3);
         }
 
         private void refusesWhatIsTaken() {
@@ -137,18 +137,18 @@ final class StableAddressTest {
                     machines.tried(
                             one,
                             "address set --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/wrong.key"
-                                    .formatted(Nameserver.NAME));
+                                    .formatted(BindServer.NAME));
             assertThat(wrong).contains("it refuses the key (BADSIG)");
         }
 
         /** It joins as ever; then the masters' own addresses are closed to it. */
         private void aWorkerKnowsNoOtherWay() {
             String string = machines.value(one, "join-info");
-            Running joined = machines.start(worker, "join", "join --node-name worker " + string);
-            Machines.ready(worker, joined);
+            RunningProcess joined = machines.start(worker, "join", "join --node-name worker " + string);
+            TestMachines.ready(worker, joined);
             worker.run("nft add table inet t");
             worker.run("nft add chain inet t out '{ type filter hook output priority 0; }'");
-            for (Host master : masters.keySet()) {
+            for (LabHost master : masters.keySet()) {
                 worker.run(
                         "nft add rule inet t out ip daddr %s reject".formatted(master.address()));
             }
@@ -174,7 +174,7 @@ final class StableAddressTest {
 
         /** By curl, which checks the certificate's names, and by the command line. */
         private void reachedAtAll(String when) {
-            for (String at : List.of(VIRTUAL_IP, BALANCER, Nameserver.NAME)) {
+            for (String at : List.of(VIRTUAL_IP, BALANCER, BindServer.NAME)) {
                 until(
                         when + ": " + at,
                         () -> {
@@ -188,18 +188,18 @@ final class StableAddressTest {
         }
 
         /** It must have lost the address before another takes it, and no code of it runs. */
-        private void frozen(Host old) {
+        private void frozen(LabHost old) {
             process(old).signal("STOP");
             until(
                     "another holds the address",
                     () -> {
-                        List<Host> now = holders(List.of(old));
+                        List<LabHost> now = holders(List.of(old));
                         assertThat(now).hasSizeLessThan(2);
                         return now.size() == 1 && !now.getFirst().equals(old);
                     });
         }
 
-        private void thawed(Host old) {
+        private void thawed(LabHost old) {
             process(old).signal("CONT");
             until(
                     "the old one stands by",
@@ -214,8 +214,8 @@ final class StableAddressTest {
          * Who has the address. Those in {@code last} are asked last: if they have it then, and
          * another had it before, both have had it at once.
          */
-        private List<Host> holders(List<Host> last) {
-            List<Host> asked = new ArrayList<>(masters.keySet());
+        private List<LabHost> holders(List<LabHost> last) {
+            List<LabHost> asked = new ArrayList<>(masters.keySet());
             asked.removeAll(last);
             asked.addAll(last);
             return asked.stream()
@@ -223,7 +223,7 @@ final class StableAddressTest {
                     .toList();
         }
 
-        private Host active() {
+        private LabHost active() {
             String url = "curl -fsk -m 4 https://127.0.0.1:8443/readyz?active=true";
             return masters.keySet().stream()
                     .filter(host -> host.exitOf(SHORT, url) == 0)
@@ -231,7 +231,7 @@ final class StableAddressTest {
                     .orElseThrow();
         }
 
-        private Running process(Host master) {
+        private RunningProcess process(LabHost master) {
             return Objects.requireNonNull(masters.get(master));
         }
     }

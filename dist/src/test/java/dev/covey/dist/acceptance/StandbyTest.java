@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +20,7 @@ final class StandbyTest {
 
     @Test
     void anObserverGoesOnWithTheClusterAndGivesItBack() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     Tale tale = new Tale(machines);
                     tale.itFollowsAndNeverVotes();
@@ -32,39 +32,39 @@ final class StandbyTest {
     }
 
     private static final class Tale {
-        private final Machines machines;
-        private final Host one;
-        private final Host far;
-        private final Running work;
-        private Running observer;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost far;
+        private final RunningProcess work;
+        private RunningProcess observer;
 
-        Tale(Machines machines) {
+        Tale(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             far = machines.host("far", 2);
-            Host worker = machines.host("work", 3);
-            Running _ = Machines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            LabHost worker = machines.host("work", 3);
+            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(far, "standby follow " + line(one, "worker")))
                     .contains("--role observer");
             observer = join(far, "standby follow", line(one, "observer"));
             work = join(worker, "join", line(one, "worker"));
         }
 
-        private String line(Host master, String role) {
+        private String line(LabHost master, String role) {
             return machines.value(master, "join-info --role " + role);
         }
 
-        private Running join(Host host, String command, String string) {
+        private RunningProcess join(LabHost host, String command, String string) {
             String all = "%s --node-name %s %s".formatted(command, host.name(), string);
-            return Machines.ready(host, machines.start(host, "join", all));
+            return TestMachines.ready(host, machines.start(host, "join", all));
         }
 
-        private JsonNode observers(Host host) {
+        private JsonNode observers(LabHost host) {
             return document(host, "standby status -o json").path("items");
         }
 
-        private int votes(Host host) {
-            return Machines.asked(host, "masters").at("/quorum/voters").asInt();
+        private int votes(LabHost host) {
+            return TestMachines.asked(host, "masters").at("/quorum/voters").asInt();
         }
 
         private boolean isUpToDate() {
@@ -99,7 +99,7 @@ final class StandbyTest {
             observer.signal("TERM");
             assertThat(observer.await(BOUND)).isNotNegative();
             assertThat(machines.covey(far, "standby promote --yes")).contains("epoch 2 has begun");
-            observer = Machines.ready(far, machines.start(far, "alone", "server"));
+            observer = TestMachines.ready(far, machines.start(far, "alone", "server"));
             until("it is written there", () -> machines.writes(far, "there"));
             until("the worker is there", () -> machines.covey(far, "nodes").contains("work"));
             assertThat(machines.covey(far, "route list")).contains("first", "meanwhile", "there");
@@ -109,11 +109,11 @@ final class StandbyTest {
 
         void theOldMasterIsRefusedAndFollows() {
             one.boot();
-            Running back = machines.start(one, "back", "server");
+            RunningProcess back = machines.start(one, "back", "server");
             assertThat(back.await(BOUND)).isNotZero();
             assertThat(back.output()).contains("began epoch 2");
             machines.covey(one, "leave --yes");
-            Running _ = join(one, "standby follow", line(far, "observer"));
+            RunningProcess _ = join(one, "standby follow", line(far, "observer"));
             until("it follows", () -> observers(far).size() == 1);
         }
 
@@ -128,11 +128,11 @@ final class StandbyTest {
             machines.covey(one, "route create back");
         }
 
-        private JsonNode document(Host host, String command) {
+        private JsonNode document(LabHost host, String command) {
             return Json.readTree(Json.utf8(machines.value(host, command)));
         }
 
-        private String state(Host host, String show) {
+        private String state(LabHost host, String show) {
             return document(host, show + " -o json").at("/status/state").asString("");
         }
     }

@@ -2,9 +2,9 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Lab;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.NamespaceLab;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,23 +22,23 @@ final class UnjoinedMachineTest {
     private static final Pattern CODE = Pattern.compile("10\\.77\\.0\\.2:8443/#(\\S+)");
 
     @SuppressWarnings("NullAway.Init") // the test's first step
-    private Machines machines;
+    private TestMachines machines;
 
     @SuppressWarnings("NullAway.Init")
-    private Host one;
+    private LabHost one;
 
     @SuppressWarnings("NullAway.Init")
-    private Host two;
+    private LabHost two;
 
     @Test
     void aMachineWithoutAClusterJoinsOnItsPage() {
-        try (Lab lab = Lab.open()) {
-            machines = new Machines(lab);
+        try (NamespaceLab lab = NamespaceLab.open()) {
+            machines = new TestMachines(lab);
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             machines.startSite(machines.host("site", 20), 443);
-            Running up = machines.start(one, "up", "up --masquerade " + SITE);
-            Cluster.until("one is up", () -> up.output().contains("Ports to open"));
+            RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
+            VpnTestCluster.until("one is up", () -> up.output().contains("Ports to open"));
             try {
                 whoEndsItLeavesNothing();
                 itJoins("worker", "");
@@ -51,7 +51,7 @@ final class UnjoinedMachineTest {
 
     private void whoEndsItLeavesNothing() {
         assertThat(machines.exit(two, "server --no-page")).isEqualTo(4);
-        Running server = machines.start(two, "ended", "server");
+        RunningProcess server = machines.start(two, "ended", "server");
         String code = code(server);
         assertThat(two.run("cat /run/covey/join-code").strip()).isEqualTo(code);
         assertThat(machines.exit(two, "server")).as("the port is taken").isEqualTo(4);
@@ -61,8 +61,8 @@ final class UnjoinedMachineTest {
         assertThat(two.exitOf(SOON, "test -e /var/lib/covey -o -e /run/covey")).isNotZero();
     }
 
-    private static String code(Running server) {
-        Cluster.until("the page is up", () -> CODE.matcher(server.output()).find());
+    private static String code(RunningProcess server) {
+        VpnTestCluster.until("the page is up", () -> CODE.matcher(server.output()).find());
         Matcher matcher = CODE.matcher(server.output());
         assertThat(matcher.find()).isTrue();
         return matcher.group(1);
@@ -81,7 +81,7 @@ final class UnjoinedMachineTest {
 
     private void itJoins(String role, String approval) {
         String string = machines.value(one, "join-info --role %s %s".formatted(role, approval));
-        Running server = machines.start(two, "page " + role, "server");
+        RunningProcess server = machines.start(two, "page " + role, "server");
         String code = code(server);
         assertThat(two.tried(SOON, "curl -sk -w ' %{http_code}' " + PAGE + "/readyz"))
                 .contains("unjoined", "503");
@@ -90,7 +90,7 @@ final class UnjoinedMachineTest {
         assertThat(nodes()).doesNotContain("two");
         assertThat(post(code, string)).contains("running", "202");
         if (!approval.isEmpty()) {
-            Cluster.until(
+            VpnTestCluster.until(
                     "the page says that it waits", () -> state(code).contains("node approve"));
             String waiting = machines.covey(one, "join-info --pending");
             Matcher key = Pattern.compile("([0-9a-f]{4} ){4}[0-9a-f]{4}").matcher(waiting);
@@ -98,11 +98,11 @@ final class UnjoinedMachineTest {
             assertThat(state(code)).contains(key.group());
             assertThat(machines.covey(one, "node approve two")).contains(key.group());
         }
-        Cluster.until(
+        VpnTestCluster.until(
                 "the page says where the console is",
                 () -> state(code).contains("https://10.77.0.1:8443/"));
-        Machines.ready(two, server);
-        Cluster.until("two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
+        TestMachines.ready(two, server);
+        VpnTestCluster.until("two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
         assertThat(two.exitOf(SOON, "test -e /run/covey")).as("the code is gone").isNotZero();
         System.out.printf("joined as %s on its page%n", role);
         if (role.equals("worker")) {

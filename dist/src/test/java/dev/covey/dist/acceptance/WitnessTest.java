@@ -1,10 +1,10 @@
 package dev.covey.dist.acceptance;
 
-import static dev.covey.dist.acceptance.Cluster.until;
+import static dev.covey.dist.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.lab.Host;
-import dev.covey.dist.lab.Running;
+import dev.covey.dist.lab.LabHost;
+import dev.covey.dist.lab.RunningProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ final class WitnessTest {
 
     @Test
     void twoMastersAndAWitnessSurviveTheLossOfOne() {
-        Machines.play(
+        TestMachines.play(
                 machines -> {
                     new Told(machines).tell();
                 });
@@ -30,12 +30,12 @@ final class WitnessTest {
 
     /** What happens to three machines. */
     private static final class Told {
-        private final Machines machines;
-        private final Host one;
-        private final Host two;
-        private final Host third;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost third;
 
-        Told(Machines machines) {
+        Told(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
@@ -43,10 +43,10 @@ final class WitnessTest {
         }
 
         void tell() {
-            Running first = Machines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
             joined(third, "witness");
             until("it waits for a second master", () -> status().contains("add a second master"));
-            Running second = joined(two, "master");
+            RunningProcess second = joined(two, "master");
             until("three vote", () -> votes(one) == 3);
             itIsCalledAWitnessAndNeverLeads();
 
@@ -61,7 +61,7 @@ final class WitnessTest {
 
             third.run("kill -9 $(cat /var/lib/covey/run/ready)");
             until("nobody misses it", () -> machines.writes(two, "without-the-witness"));
-            Running witness = back(third);
+            RunningProcess witness = back(third);
             until("it votes again", () -> votes(two) == 3);
             itVotesInAnotherCluster();
             itLeaves(witness);
@@ -69,8 +69,8 @@ final class WitnessTest {
 
         /** One process, a group for each. */
         private void itVotesInAnotherCluster() {
-            Host four = machines.host("four", 4);
-            Running other = Machines.ready(four, machines.start(four, "other", "create office"));
+            LabHost four = machines.host("four", 4);
+            RunningProcess other = TestMachines.ready(four, machines.start(four, "other", "create office"));
             String own = machines.value(one, "join-info --role witness");
             assertThat(machines.tried(third, "join " + own))
                     .contains("Expected no node on this machine");
@@ -86,14 +86,14 @@ final class WitnessTest {
             other.signal("TERM");
         }
 
-        private Running joined(Host host, String role) {
+        private RunningProcess joined(LabHost host, String role) {
             String string = machines.value(one, "join-info --role " + role);
             String join = "join --node-name %s %s".formatted(host.name(), string);
-            return Machines.ready(host, machines.start(host, "join", join));
+            return TestMachines.ready(host, machines.start(host, "join", join));
         }
 
-        private Running back(Host host) {
-            return Machines.ready(host, machines.start(host, "back", "server"));
+        private RunningProcess back(LabHost host) {
+            return TestMachines.ready(host, machines.start(host, "back", "server"));
         }
 
         private void itIsCalledAWitnessAndNeverLeads() {
@@ -106,7 +106,7 @@ final class WitnessTest {
                     .contains("\"role\":\"witness\"");
         }
 
-        private void itLeaves(Running witness) {
+        private void itLeaves(RunningProcess witness) {
             assertThat(machines.covey(two, "node remove third --plan"))
                     .contains("one witness less", "may lose 0 more instead of 1");
             assertThat(machines.tried(two, "node remove third --yes")).contains("use --force");
@@ -120,8 +120,8 @@ final class WitnessTest {
             return machines.covey(one, "status");
         }
 
-        private long votes(Host host) {
-            return Machines.asked(host, "masters").at("/quorum/reached").asLong();
+        private long votes(LabHost host) {
+            return TestMachines.asked(host, "masters").at("/quorum/reached").asLong();
         }
     }
 }

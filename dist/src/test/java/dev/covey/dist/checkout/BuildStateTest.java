@@ -36,8 +36,8 @@ final class BuildStateTest {
         Files.createDirectories(root.resolve("dist/src/main/java"));
         Files.writeString(source, "class Main {}");
         Files.writeString(root.resolve("pom.xml"), "<project/>");
-        Bash.program(root.resolve("build/app/bin/covey"), "");
-        Bash.program(root.resolve("jdk/bin/java"), "");
+        BashRunner.program(root.resolve("build/app/bin/covey"), "");
+        BashRunner.program(root.resolve("jdk/bin/java"), "");
         age(root, "2026-01-01T00:00:00Z");
         assertThat(ensureBuilt()).isEqualTo("built");
         age(root.resolve("build/state"), "2026-01-02T00:00:00Z");
@@ -82,7 +82,7 @@ final class BuildStateTest {
     }
 
     private String ensureBuilt() {
-        Bash.Result result = Bash.withTools(root, Map.of(), BUILD);
+        BashRunner.Result result = BashRunner.withTools(root, Map.of(), BUILD);
         assertThat(result.exit()).as(result.err()).isZero();
         return result.out().strip();
     }

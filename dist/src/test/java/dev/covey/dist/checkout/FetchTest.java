@@ -39,7 +39,7 @@ final class FetchTest {
         byte[] archive = zip("xray", CORE);
         server.put("/xray.zip", archive);
 
-        Bash.Result result = byZip(sha256(archive));
+        BashRunner.Result result = byZip(sha256(archive));
 
         Path core = cache.resolve("xray-26.3.27/xray");
         assertThat(result.out().strip()).isEqualTo(core.toString());
@@ -53,7 +53,7 @@ final class FetchTest {
         byte[] archive = zip("xray", CORE);
         server.put("/xray.zip", archive);
 
-        Bash.Result result = byZip("0".repeat(64));
+        BashRunner.Result result = byZip("0".repeat(64));
 
         assertThat(result.exit()).isNotZero();
         assertThat(result.err()).contains("Expected SHA-256 000", "Nothing was installed");
@@ -65,7 +65,7 @@ final class FetchTest {
         byte[] archive = zip("README.md", "no core here");
         server.put("/xray.zip", archive);
 
-        Bash.Result result = byZip(sha256(archive));
+        BashRunner.Result result = byZip(sha256(archive));
 
         assertThat(result.exit()).isNotZero();
         assertThat(cache).isEmptyDirectory();
@@ -73,7 +73,7 @@ final class FetchTest {
 
     @Test
     void aMissingArchiveLeavesNothing() {
-        Bash.Result result = byZip("0".repeat(64));
+        BashRunner.Result result = byZip("0".repeat(64));
 
         assertThat(result.exit()).isNotZero();
         assertThat(cache).isEmptyDirectory();
@@ -85,7 +85,7 @@ final class FetchTest {
         server.put("/a", file);
         String sha512 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(file));
 
-        Bash.Result result =
+        BashRunner.Result result =
                 tools("fetch '%s' %s '%s'".formatted(server.url("/a"), sha512, cache.resolve("a")));
 
         assertThat(result.exit()).isZero();
@@ -96,9 +96,9 @@ final class FetchTest {
     void whatCannotBeHadIsSaidOnceAndNotTriedAgainAtOnce() {
         String blocked = "xray_by_go() { return 1; }; find_xray() { return 1; }; ";
 
-        Bash.Result first =
+        BashRunner.Result first =
                 tools(blocked + "COVEY_XRAY_URL='" + server.url("/none") + "' get_xray");
-        Bash.Result second = tools(blocked + "xray_by_zip() { echo tried; }; get_xray");
+        BashRunner.Result second = tools(blocked + "xray_by_zip() { echo tried; }; get_xray");
 
         assertThat(first.exit()).isEqualTo(1);
         assertThat(first.err())
@@ -107,15 +107,15 @@ final class FetchTest {
         assertThat(second.err().lines()).hasSize(1);
     }
 
-    private Bash.Result byZip(String digest) {
+    private BashRunner.Result byZip(String digest) {
         return tools(
                 "find_xray() { [ -x \"$(xray_home)/xray\" ] && echo \"$(xray_home)/xray\"; }\n"
                         + "COVEY_XRAY_SHA256=%s COVEY_XRAY_URL='%s' xray_by_zip"
                                 .formatted(digest, server.url("/xray.zip")));
     }
 
-    private Bash.Result tools(String script) {
-        return Bash.withTools(
+    private BashRunner.Result tools(String script) {
+        return BashRunner.withTools(
                 cache,
                 Map.of(
                         "COVEY_CACHE",

@@ -2,7 +2,7 @@ package dev.covey.dist.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.bundle.Bundle;
+import dev.covey.dist.bundle.PackageBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +40,12 @@ final class InstallTest {
 
     @Test
     void aBareMachineGetsTheProgramAndJoins() throws IOException {
-        Bash.Result result = install(script("one"), "join", "covey1-abc");
+        BashRunner.Result result = install(script("one"), "join", "covey1-abc");
 
         assertThat(result.err()).startsWith("covey: getting the program (http://127.0.0.1");
         assertThat(result.exit()).isZero();
         assertThat(result.out()).isEqualTo("one: join covey1-abc\n");
-        assertThat(Bash.run(Map.of(), bin.resolve("covey").toString(), "status").out())
+        assertThat(BashRunner.run(Map.of(), bin.resolve("covey").toString(), "status").out())
                 .isEqualTo("one: status\n");
     }
 
@@ -56,7 +56,7 @@ final class InstallTest {
         places.put("covey", script("one", "cat"));
         String line = "echo covey1-abc | sh -c \"$covey\" install.sh join - --service";
 
-        assertThat(Bash.run(places, "sh", "-c", line).out())
+        assertThat(BashRunner.run(places, "sh", "-c", line).out())
                 .isEqualTo("one: join - --service\ncovey1-abc\n");
     }
 
@@ -75,7 +75,7 @@ final class InstallTest {
         String script = script("one");
         install(script, "join", "a");
 
-        Bash.Result again = install(script, "join", "b");
+        BashRunner.Result again = install(script, "join", "b");
 
         assertThat(again.err()).isEmpty();
         assertThat(again.out()).isEqualTo("one: join b\n");
@@ -86,7 +86,7 @@ final class InstallTest {
     void aNewVersionTakesThePlaceOfTheOldOne() throws IOException {
         install(script("one"), "status");
 
-        Bash.Result result = install(script("two"), "status");
+        BashRunner.Result result = install(script("two"), "status");
 
         assertThat(result.out()).isEqualTo("two: status\n");
         try (var folders = Files.list(prefix)) {
@@ -99,7 +99,7 @@ final class InstallTest {
         String script = script("one");
         server.put(PACKAGE, new byte[] {1, 2, 3});
 
-        Bash.Result result = install(script, "join", "covey1-abc");
+        BashRunner.Result result = install(script, "join", "covey1-abc");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("Expected SHA-256", "Nothing was installed");
@@ -111,7 +111,7 @@ final class InstallTest {
     void aPackageForAnotherKindOfMachineIsRefused() throws IOException {
         String script = script("one").replaceAll("digest_(...)64='.*'", "digest_$164=''");
 
-        Bash.Result result = install(script, "join", "covey1-abc");
+        BashRunner.Result result = install(script, "join", "covey1-abc");
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("on this master, but it has none", "./dev package");
@@ -123,7 +123,7 @@ final class InstallTest {
         Path data = Files.createDirectory(work.resolve("data"));
         String script = script("one", "echo refused >&2; exit 5");
 
-        Bash.Result result = install(script, "join", "covey1-abc", "--data-dir", data.toString());
+        BashRunner.Result result = install(script, "join", "covey1-abc", "--data-dir", data.toString());
 
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err()).contains("refused", "the program is removed again");
@@ -161,22 +161,22 @@ final class InstallTest {
 
     private String script(String name, String then) throws IOException {
         Path home = work.resolve("home-" + name);
-        Bash.program(
+        BashRunner.program(
                 home.resolve("covey/bin/covey"),
                 "#!/bin/sh\necho " + name + ": \"$@\"\n" + then + "\n");
-        Bash.program(
+        BashRunner.program(
                 home.resolve("covey/bin/covey-warm"), "#!/bin/sh\ntouch \"${0%/*}/../warm\"\n");
-        Bash.program(home.resolve("covey/runtime/bin/java"), "#!/bin/sh\n");
+        BashRunner.program(home.resolve("covey/runtime/bin/java"), "#!/bin/sh\n");
         Files.createDirectories(home.resolve("lib"));
-        Bash.program(
+        BashRunner.program(
                 home.resolve("bin/covey-bundle"),
                 "#!/bin/sh\nexec tar -C '%s' -czf \"$1\" covey\n".formatted(home));
-        Bundle bundle = new Bundle(home, work.resolve("bundle-" + name));
-        server.put(PACKAGE, Files.readAllBytes(bundle.tarball().file()));
-        return bundle.installScript(server.url("/package"));
+        PackageBuilder builder = new PackageBuilder(home, work.resolve("bundle-" + name));
+        server.put(PACKAGE, Files.readAllBytes(builder.tarball().file()));
+        return builder.installScript(server.url("/package"));
     }
 
-    private Bash.Result install(String script, String... arguments) throws IOException {
+    private BashRunner.Result install(String script, String... arguments) throws IOException {
         Path file = work.resolve("install.sh");
         Files.writeString(file, script);
         places.put("COVEY_PREFIX", prefix.toString());
@@ -185,6 +185,6 @@ final class InstallTest {
         command[0] = "sh";
         command[1] = file.toString();
         System.arraycopy(arguments, 0, command, 2, arguments.length);
-        return Bash.run(places, command);
+        return BashRunner.run(places, command);
     }
 }

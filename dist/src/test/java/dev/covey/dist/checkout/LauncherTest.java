@@ -22,9 +22,9 @@ final class LauncherTest {
     void install() throws IOException {
         launcher = home.resolve("bin/covey");
         Files.createDirectories(home.resolve("bin"));
-        Files.copy(Bash.ROOT.resolve("dist/src/main/package/bin/covey"), launcher);
+        Files.copy(BashRunner.ROOT.resolve("dist/src/main/package/bin/covey"), launcher);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        Bash.program(
+        BashRunner.program(
                 home.resolve("runtime/bin/java"), "#!/bin/sh\necho $$ \"$@\" core=$COVEY_XRAY\n");
     }
 
@@ -59,8 +59,8 @@ final class LauncherTest {
 
     @Test
     void theProgramHasTheLaunchersProcessId() {
-        Bash.Result result =
-                Bash.run(Map.of(), "bash", "-c", "echo $$; exec '" + launcher + "' status");
+        BashRunner.Result result =
+                BashRunner.run(Map.of(), "bash", "-c", "echo $$; exec '" + launcher + "' status");
 
         String[] lines = result.out().split("\n");
         assertThat(lines[1]).startsWith(lines[0] + " ");
@@ -68,10 +68,10 @@ final class LauncherTest {
 
     @Test
     void wordsWithSpacesStayWhole() throws IOException {
-        Bash.program(
+        BashRunner.program(
                 home.resolve("runtime/bin/java"), "#!/bin/sh\nfor a; do echo \"[$a]\"; done\n");
 
-        String out = Bash.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*").out();
+        String out = BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*").out();
 
         assertThat(out).endsWith("[user]\n[create]\n[a  b]\n[*]\n");
     }
@@ -79,7 +79,7 @@ final class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"join", "standby follow"})
     void aJoinStringMovesFromTheArgumentsToTheInput(String command) throws IOException {
-        Bash.program(home.resolve("runtime/bin/java"), "#!/bin/sh\necho \"$@\"; cat\n");
+        BashRunner.program(home.resolve("runtime/bin/java"), "#!/bin/sh\necho \"$@\"; cat\n");
         String secret = "covey1-" + "A".repeat(100);
 
         assertThat(start(command + " " + secret + " --node-name covey1-a"))
@@ -90,7 +90,7 @@ final class LauncherTest {
     void aLinkToTheLauncherFindsItsHome() throws IOException {
         Path link = Files.createSymbolicLink(home.resolve("covey-link"), launcher);
 
-        assertThat(Bash.run(Map.of(), link.toString(), "status").out())
+        assertThat(BashRunner.run(Map.of(), link.toString(), "status").out())
                 .contains("-Dcovey.home=" + home.toRealPath());
     }
 
@@ -104,7 +104,7 @@ final class LauncherTest {
         Files.createSymbolicLink(version.resolve("runtime"), home.resolve("runtime"));
         Files.createSymbolicLink(home.resolve("covey"), version);
 
-        String out = Bash.run(Map.of(), its.toString(), "status").out();
+        String out = BashRunner.run(Map.of(), its.toString(), "status").out();
 
         assertThat(out)
                 .contains("-Dcovey.home=" + home.resolve("covey") + " ")
@@ -113,10 +113,10 @@ final class LauncherTest {
 
     @Test
     void thePackagesOwnCoreIsUsedUnlessAnotherIsNamed() throws IOException {
-        Path core = Bash.program(home.resolve("bin/xray"), "#!/bin/sh\n");
+        Path core = BashRunner.program(home.resolve("bin/xray"), "#!/bin/sh\n");
 
         assertThat(start("server")).endsWith("core=" + core.toRealPath());
-        assertThat(Bash.run(Map.of("COVEY_XRAY", "/opt/x"), launcher.toString(), "server").out())
+        assertThat(BashRunner.run(Map.of("COVEY_XRAY", "/opt/x"), launcher.toString(), "server").out())
                 .endsWith("core=/opt/x\n");
     }
 
@@ -124,7 +124,7 @@ final class LauncherTest {
     void aCacheIsUsedOnceItIsMade() throws IOException {
         assertThat(start("status")).doesNotContain("AOTCache");
 
-        Bash.Result training = Bash.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
+        BashRunner.Result training = BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
         assertThat(training.out()).contains("-XX:AOTCacheOutput=", "cli.aot");
 
         Files.createFile(home.resolve("cache/cli.aot"));
@@ -150,7 +150,7 @@ final class LauncherTest {
     }
 
     private String start(String line) {
-        Bash.Result result = Bash.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
+        BashRunner.Result result = BashRunner.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
         assertThat(result.err()).isEmpty();
         return result.out().strip();
     }

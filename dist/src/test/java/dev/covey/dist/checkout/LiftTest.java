@@ -20,15 +20,15 @@ final class LiftTest {
     @Test
     void aLiftedLibraryPassesTheVerifierOfTheNewFormat() throws IOException {
         Path jar = Files.copy(picocli(), work.resolve("picocli.jar"));
-        String lift = Bash.ROOT.resolve("tools/Lift.java").toString();
+        String lift = BashRunner.ROOT.resolve("tools/Lift.java").toString();
 
-        assertThat(Bash.run(Map.of(), JAVA, lift, jar.toString()).err()).isEmpty();
+        assertThat(BashRunner.run(Map.of(), JAVA, lift, jar.toString()).err()).isEmpty();
         byte[] once = Files.readAllBytes(jar);
-        assertThat(Bash.run(Map.of(), JAVA, lift, jar.toString()).exit()).isZero();
+        assertThat(BashRunner.run(Map.of(), JAVA, lift, jar.toString()).exit()).isZero();
 
         assertThat(Files.readAllBytes(jar)).isEqualTo(once);
-        Bash.Result run =
-                Bash.run(
+        BashRunner.Result run =
+                BashRunner.run(
                         Map.of(),
                         JAVA,
                         "-Xverify:all",

@@ -17,11 +17,11 @@ final class OtherKindTest {
     @Test
     void thePackageHasTheRuntimeAndTheCoreOfThatKindAndNoneOfThisOne() throws IOException {
         Path app = app();
-        Bash.program(work.resolve("runtime/bin/java"), "java of that kind");
-        Bash.program(work.resolve("core"), "core of that kind");
-        Bash.program(work.resolve("db"), "etcd of that kind");
+        BashRunner.program(work.resolve("runtime/bin/java"), "java of that kind");
+        BashRunner.program(work.resolve("core"), "core of that kind");
+        BashRunner.program(work.resolve("db"), "etcd of that kind");
 
-        Bash.Result result =
+        BashRunner.Result result =
                 pack(
                         app,
                         "%1$s/runtime %1$s/db %1$s/core".formatted(work),
@@ -37,7 +37,7 @@ final class OtherKindTest {
 
     @Test
     void withoutARuntimeOfThatKindThereIsNoPackage() throws IOException {
-        Bash.Result result = pack(app(), "'' ''");
+        BashRunner.Result result = pack(app(), "'' ''");
 
         assertThat(result.exit()).isNotZero();
         assertThat(work.resolve("out")).isEmptyDirectory();
@@ -45,19 +45,19 @@ final class OtherKindTest {
 
     private Path app() throws IOException {
         Path app = work.resolve("app");
-        Bash.program(
+        BashRunner.program(
                 app.resolve("bin/covey-bundle"),
-                Files.readString(Bash.ROOT.resolve("dist/src/main/package/bin/covey-bundle")));
-        Bash.program(app.resolve("bin/xray"), "this machine's core");
-        Bash.program(app.resolve("bin/covey-etcd"), "this machine's etcd");
+                Files.readString(BashRunner.ROOT.resolve("dist/src/main/package/bin/covey-bundle")));
+        BashRunner.program(app.resolve("bin/xray"), "this machine's core");
+        BashRunner.program(app.resolve("bin/covey-etcd"), "this machine's etcd");
         Files.createDirectories(app.resolve("lib"));
         Files.createDirectories(app.resolve("share"));
         return app;
     }
 
     /** Packs, then prints these files of the tarball and what the .deb says of itself. */
-    private Bash.Result pack(Path app, String of, String... files) {
-        return Bash.withTools(
+    private BashRunner.Result pack(Path app, String of, String... files) {
+        return BashRunner.withTools(
                 work,
                 Map.of(),
                 """
@@ -68,6 +68,6 @@ final class OtherKindTest {
                 done
                 ! have dpkg-deb || dpkg-deb -f "$out"/covey_1.0_arm64.deb
                 """
-                        .formatted(Bash.ROOT, app, work, of, String.join(" ", files)));
+                        .formatted(BashRunner.ROOT, app, work, of, String.join(" ", files)));
     }
 }

@@ -58,7 +58,7 @@ final class TestJobsTest {
 
     @Test
     void theSummaryNamesSlowClassesLayersAndEachTestThatDidNotPass() {
-        Bash.Result result =
+        BashRunner.Result result =
                 run(
                         """
                         mkdir -p $results/{unit/a,unit/b,console/c} && cd $results
@@ -96,7 +96,7 @@ final class TestJobsTest {
                 "plan_jobs unit/b"
             })
     void aJobThatCrashesHangsOrReportsNothingTurnsTheRunRed(String job) {
-        Bash.Result result = run(GREEN + job + "; summary 1");
+        BashRunner.Result result = run(GREEN + job + "; summary 1");
 
         assertThat(result.out())
                 .contains("failed: unit/b")
@@ -124,7 +124,7 @@ final class TestJobsTest {
     @Test
     void aRunOverTwentyMinutesWarnsAndStaysGreen() {
         assertThat(run(GREEN + "summary 1200").out()).doesNotContain("WARNING");
-        Bash.Result slow = run("summary 1201");
+        BashRunner.Result slow = run("summary 1201");
 
         assertThat(slow.out()).contains("WARNING").endsWith("!\n1 passed, 0 failed, 0 skipped\n");
         assertThat(slow.exit()).isZero();
@@ -137,7 +137,7 @@ final class TestJobsTest {
 
     @Test
     void continuousIntegrationRetriesAFlakyTestAndNamesIt() {
-        Bash.Result result = run("CI=true\n" + FLAKY + "summary 1");
+        BashRunner.Result result = run("CI=true\n" + FLAKY + "summary 1");
 
         assertThat(result.out()).contains("flaky: a.B.breaks: 1 < 2");
         assertThat(result.exit()).isZero();
@@ -145,7 +145,7 @@ final class TestJobsTest {
 
     @Test
     void stoppingARunStopsItsJobs() throws IOException {
-        Bash.Result result =
+        BashRunner.Result result =
                 run(
                         """
                         mkfifo $root/started
@@ -159,7 +159,7 @@ final class TestJobsTest {
         assertThat(ProcessHandle.of(pid)).isEmpty();
     }
 
-    private Bash.Result run(String script) {
-        return Bash.withTools(root, Map.of("CI", ""), script);
+    private BashRunner.Result run(String script) {
+        return BashRunner.withTools(root, Map.of("CI", ""), script);
     }
 }

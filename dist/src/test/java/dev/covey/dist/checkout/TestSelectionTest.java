@@ -41,7 +41,7 @@ final class TestSelectionTest {
         List<String> tagged =
                 lines("grep -rl '^ *@Tag(\"long' [a-z]*/src/test | xargs basename -s .java");
 
-        assertThat(Files.readString(Bash.ROOT.resolve("docs/testing.md"))).contains(tagged);
+        assertThat(Files.readString(BashRunner.ROOT.resolve("docs/testing.md"))).contains(tagged);
     }
 
     @Test
@@ -74,7 +74,7 @@ final class TestSelectionTest {
 
     private static List<String> lines(String script) {
         Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
-        Bash.Result result = Bash.withTools(Bash.ROOT, java, "cd \"$root\"\n" + script);
+        BashRunner.Result result = BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
         assertThat(result.err()).isEmpty();
         return result.out().lines().toList();
     }

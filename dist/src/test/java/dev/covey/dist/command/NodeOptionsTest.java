@@ -3,7 +3,7 @@ package dev.covey.dist.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.NodeLink;

@@ -32,8 +32,8 @@ final class FloodTest {
 
     @Test
     void administratorsAgentsAndUsersAreServedDuringAFlood() throws IOException {
-        try (Node master = new Node(directory)) {
-            Api api = new Api(master);
+        try (LoopbackNode master = new LoopbackNode(directory)) {
+            RootApiClient api = new RootApiClient(master);
             prepare(master, api);
             long memory = master.figure("VmRSS");
             long descriptors = master.descriptors();
@@ -52,7 +52,7 @@ final class FloodTest {
         }
     }
 
-    private void prepare(Node master, Api api) {
+    private void prepare(LoopbackNode master, RootApiClient api) {
         String zone =
                 "{\"name\":\"flood.test\",\"port\":%d}".formatted(master.port(DNS_PORT_OFFSET));
         assertThat(
@@ -69,15 +69,15 @@ final class FloodTest {
         await().atMost(PATIENCE).ignoreExceptions().until(() -> answersDns(master));
     }
 
-    private int workDuringFlood(Node master, Api api) throws IOException {
+    private int workDuringFlood(LoopbackNode master, RootApiClient api) throws IOException {
         long end = System.nanoTime() + FLOOD.toNanos();
-        try (Flood flood = new Flood(master, master.port(DNS_PORT_OFFSET))) {
+        try (FloodAttack flood = new FloodAttack(master, master.port(DNS_PORT_OFFSET))) {
             await("the listeners are full")
                     .atMost(PATIENCE)
                     .until(() -> flood.connections() > 3500);
             String joinString = api.joinString(600);
             Path home = Files.createDirectory(directory.resolve("worker"));
-            try (Node worker = new Node(home, "join", joinString, "--node-name", "worker")) {
+            try (LoopbackNode worker = new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
                 assertThat(worker.commandLine()).contains("covey.jar").doesNotContain(joinString);
                 await().atMost(PATIENCE).until(() -> readyNodes(api) == 2);
                 // A failed assertion inside until() ends the test; it is not tried again.
@@ -93,10 +93,10 @@ final class FloodTest {
         }
     }
 
-    private void work(Node master, Api api) throws IOException {
+    private void work(LoopbackNode master, RootApiClient api) throws IOException {
         long began = System.nanoTime();
         String close = "Connection: close\r\nHost: a";
-        assertThat(api.raw(Flood.post("/v1/session", login).replace("Host: a", close)))
+        assertThat(api.raw(FloodAttack.post("/v1/session", login).replace("Host: a", close)))
                 .startsWith("HTTP/1.1 201");
         assertThat(api.post(CLUSTER + "/users", "{\"name\":\"u%d\"}".formatted(rounds++)))
                 .startsWith("HTTP/1.1 201");
@@ -107,7 +107,7 @@ final class FloodTest {
         slowestMillis = Math.max(slowestMillis, (System.nanoTime() - began) / 1_000_000);
     }
 
-    private static long readyNodes(Api api) {
+    private static long readyNodes(RootApiClient api) {
         return api.nodes()
                 .path("items")
                 .valueStream()
@@ -115,10 +115,10 @@ final class FloodTest {
                 .count();
     }
 
-    private static boolean answersDns(Node master) throws IOException {
+    private static boolean answersDns(LoopbackNode master) throws IOException {
         // The second length is invalid, so the server closes after its answer.
-        String framed = "\0" + (char) Flood.DNS_QUESTION.length() + Flood.DNS_QUESTION + "\177\177";
-        return Wire.talk(Wire.open(master.port(DNS_PORT_OFFSET)), Wire.bytes(framed), 20_000)
+        String framed = "\0" + (char) FloodAttack.DNS_QUESTION.length() + FloodAttack.DNS_QUESTION + "\177\177";
+        return RawConnections.talk(RawConnections.open(master.port(DNS_PORT_OFFSET)), RawConnections.bytes(framed), 20_000)
                 .contains("flood");
     }
 

@@ -23,8 +23,8 @@ final class HostileInputTest {
 
     @Test
     void nothingThatComesInDoesHarm() throws Exception {
-        try (Node node = new Node(directory)) {
-            Api api = new Api(node);
+        try (LoopbackNode node = new LoopbackNode(directory)) {
+            RootApiClient api = new RootApiClient(node);
             api.warmUp();
             String before = api.state();
             long memory = node.figure("VmRSS");
@@ -54,16 +54,16 @@ final class HostileInputTest {
         }
     }
 
-    private String siege(Node node, Api api) throws Exception {
-        try (Bystander bystander = new Bystander(node);
-                Patience slow = new Patience(node)) {
-            new Strangers(node).all();
-            new Requests(node, api).all();
-            new Joiners(node, api, directory).all();
+    private String siege(LoopbackNode node, RootApiClient api) throws Exception {
+        try (LegitimateClient client = new LegitimateClient(node);
+                SlowClients slow = new SlowClients(node)) {
+            new UnauthenticatedAttacks(node).all();
+            new MalformedRequests(node, api).all();
+            new HostileJoins(node, api, directory).all();
             slow.areAllSentAway();
-            assertThat(bystander.failures()).isEmpty();
+            assertThat(client.failures()).isEmpty();
             assertThat(node.alive()).as(node::log).isTrue();
-            return bystander.tale();
+            return client.tale();
         }
     }
 }

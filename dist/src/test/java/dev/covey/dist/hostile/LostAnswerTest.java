@@ -2,8 +2,8 @@ package dev.covey.dist.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.birth.Joining;
-import dev.covey.dist.birth.NodePlan;
+import dev.covey.dist.bootstrap.NodeJoiner;
+import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.lab.FreePorts;
@@ -30,15 +30,15 @@ final class LostAnswerTest {
 
     @Test
     void aMachineWhoseAnswerIsLostAsksAgainAndIsLetInOnce() throws Exception {
-        try (Node node = new Node(directory)) {
-            Api api = new Api(node);
+        try (LoopbackNode node = new LoopbackNode(directory)) {
+            RootApiClient api = new RootApiClient(node);
             JoinString string = JoinString.parse(api.joinString(600));
             List<String> notes = new ArrayList<>();
             // Its own connections come third: before it, one looks and one has checks made.
-            try (Cutter cutter = new Cutter(node.port(3), 3, () -> lettingIn(api))) {
+            try (ConnectionCuttingProxy proxy = new ConnectionCuttingProxy(node.port(3), 3, () -> lettingIn(api))) {
                 JoinString through =
                         new JoinString(
-                                List.of(new HostPort("127.0.0.1", cutter.port())),
+                                List.of(new HostPort("127.0.0.1", proxy.port())),
                                 string.authorityDigest(),
                                 string.secretId(),
                                 string.secret(),
@@ -46,9 +46,9 @@ final class LostAnswerTest {
                                 string.expiresAt());
                 DataDirectory data = new DataDirectory(directory.resolve("joiner"));
                 NodeFile joined =
-                        new Joining(Clock.system(), "development", notes::add)
+                        new NodeJoiner(Clock.system(), "development", notes::add)
                                 .join(through, data, plan());
-                assertThat(cutter.cut()).isTrue();
+                assertThat(proxy.cut()).isTrue();
                 assertThat(notes).anyMatch(note -> note.startsWith("No answer yet"));
                 assertThat(data.unfinished()).isFalse();
                 assertThat(ids(api)).containsExactly(joined.nodeId());
@@ -56,11 +56,11 @@ final class LostAnswerTest {
         }
     }
 
-    private static boolean lettingIn(Api api) {
+    private static boolean lettingIn(RootApiClient api) {
         return !ids(api).isEmpty();
     }
 
-    private static List<String> ids(Api api) {
+    private static List<String> ids(RootApiClient api) {
         return api.nodes()
                 .path("items")
                 .valueStream()

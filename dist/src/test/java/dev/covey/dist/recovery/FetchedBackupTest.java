@@ -74,7 +74,7 @@ class FetchedBackupTest {
                 from,
                 Optional.of(credentials),
                 disk.resolve("not/there/yet"),
-                InstantSource.fixed(Scene.NOW));
+                InstantSource.fixed(RecoveryFixture.NOW));
     }
 
     @Test

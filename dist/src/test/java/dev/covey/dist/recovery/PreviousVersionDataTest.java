@@ -2,7 +2,7 @@ package dev.covey.dist.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.program.Home;
+import dev.covey.dist.program.InstallDirectory;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
@@ -40,7 +40,7 @@ final class PreviousVersionDataTest {
                         .start();
         assertThat(tar.waitFor()).isZero();
         JsonNode node = Json.readTree(Files.readAllBytes(directory.resolve("node.json")));
-        OfflineStore store = new OfflineStore(Home.etcd(), node.path("nodeId").asString());
+        OfflineStore store = new OfflineStore(InstallDirectory.etcd(), node.path("nodeId").asString());
         Resources resources =
                 new Resources(new KeySpaceView(store.read(directory.resolve("store")).keys()));
 

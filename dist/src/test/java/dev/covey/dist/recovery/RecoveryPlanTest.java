@@ -2,7 +2,7 @@ package dev.covey.dist.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.dist.contact.Reach;
+import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.recovery.RecoveryPlan.Other;
 import dev.covey.model.Problem;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ class RecoveryPlanTest {
     private static RecoveryPlan plan(Other... others) {
         Set<String> voters = new HashSet<>(Set.of("m3"));
         Stream.of(others).forEach(other -> voters.add(other.candidate().id()));
-        return new RecoveryPlan(Scene.node(), Scene.own(voters), List.of(others));
+        return new RecoveryPlan(RecoveryFixture.node(), RecoveryFixture.own(voters), List.of(others));
     }
 
     private static String code(RecoveryPlan plan, boolean acceptLoss) {
@@ -29,21 +29,21 @@ class RecoveryPlanTest {
     }
 
     private static Other answering(String name, long end) {
-        return Scene.answering(name, Scene.reach(name, 1, false, end));
+        return RecoveryFixture.answering(name, RecoveryFixture.reach(name, 1, false, end));
     }
 
     @Test
     void itMayBeDoneIfNobodyElseAnswers() {
-        assertThat(code(plan(Scene.silent("m1"), Scene.silent("m2")), false)).isEmpty();
+        assertThat(code(plan(RecoveryFixture.silent("m1"), RecoveryFixture.silent("m2")), false)).isEmpty();
     }
 
     @Test
     void itMayNotBeDoneWhereThereIsAQuorum() {
-        Other leads = Scene.answering("m1", Scene.reach("m1", 1, true, LESS));
-        assertThat(code(plan(leads, Scene.silent("m2")), true)).isEqualTo("quorum_present");
-        OwnCopy confirmed =
-                OwnCopy.of(Scene.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
-        RecoveryPlan own = new RecoveryPlan(Scene.node(), confirmed, List.of(Scene.silent("m1")));
+        Other leads = RecoveryFixture.answering("m1", RecoveryFixture.reach("m1", 1, true, LESS));
+        assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true)).isEqualTo("quorum_present");
+        LocalReplica confirmed =
+                LocalReplica.of(RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
+        RecoveryPlan own = new RecoveryPlan(RecoveryFixture.node(), confirmed, List.of(RecoveryFixture.silent("m1")));
         assertThat(code(own, true)).isEqualTo("quorum_present");
     }
 
@@ -51,7 +51,7 @@ class RecoveryPlanTest {
     void theOnlyVoterRecoversAndLosesNothing() {
         RecoveryPlan plan =
                 new RecoveryPlan(
-                        Scene.node(), Scene.own(Set.of("m3")), List.of(answering("m1", LESS)));
+                        RecoveryFixture.node(), RecoveryFixture.own(Set.of("m3")), List.of(answering("m1", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: nothing");
     }
@@ -60,9 +60,9 @@ class RecoveryPlanTest {
     void learnersAreNoMajority() {
         RecoveryPlan plan =
                 new RecoveryPlan(
-                        Scene.node(),
-                        Scene.own(Set.of("m1")),
-                        List.of(Scene.silent("m1"), answering("m2", LESS)));
+                        RecoveryFixture.node(),
+                        RecoveryFixture.own(Set.of("m1")),
+                        List.of(RecoveryFixture.silent("m1"), answering("m2", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: the changes after revision 100");
     }
@@ -70,7 +70,7 @@ class RecoveryPlanTest {
     @Test
     void itIsDoneOnTheOneThatHasMost() {
         Other[] five = {
-            answering("m1", MORE), Scene.silent("m2"), Scene.silent("m4"), Scene.silent("m5")
+            answering("m1", MORE), RecoveryFixture.silent("m2"), RecoveryFixture.silent("m4"), RecoveryFixture.silent("m5")
         };
         assertThat(code(plan(five), false)).isEqualTo("survivor_behind");
         assertThat(plan(five).refusal(false).orElseThrow().message())
@@ -82,15 +82,15 @@ class RecoveryPlanTest {
 
     @Test
     void whoAnswersMayYetElectOneOfThem() {
-        RecoveryPlan plan = plan(answering("m1", LESS), Scene.silent("m2"));
+        RecoveryPlan plan = plan(answering("m1", LESS), RecoveryFixture.silent("m2"));
         assertThat(code(plan, false)).isEqualTo("quorum_possible");
         assertThat(code(plan, true)).isEmpty();
     }
 
     @Test
     void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
-        Reach ahead = Scene.reach("m2", 2, true, 5);
-        RecoveryPlan plan = plan(Scene.answering("m2", ahead), Scene.silent("m1"));
+        ReplicaPosition ahead = RecoveryFixture.reach("m2", 2, true, 5);
+        RecoveryPlan plan = plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
         assertThat(plan.refusal(true).orElseThrow().message())
                 .contains("'m2' is in epoch 2", "covey quorum diverged");
@@ -98,7 +98,7 @@ class RecoveryPlanTest {
 
     @Test
     void thePlanSaysWhatEachHasAndWhatBecomesOfIt() {
-        PlanText text = new PlanText(plan(answering("m1", LESS), Scene.silent("m2")), Scene.NOW);
+        PlanText text = new PlanText(plan(answering("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")
                 .contains("no: no answer", "10 min ago", "5 min", "Epoch 2 begins", "m1, m2");

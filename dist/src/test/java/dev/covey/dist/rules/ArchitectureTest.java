@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureTest {
     @Test
     void theProgramIsSeen() {
-        assertThat(Program.written()).hasSizeGreaterThan(20);
+        assertThat(CompiledClasses.written()).hasSizeGreaterThan(20);
     }
 
     @Test
@@ -23,7 +23,7 @@ final class ArchitectureTest {
                         "a package must be understood without the ones that use it; move what both"
                                 + " need into a package of its own, or turn one direction into a"
                                 + " port")
-                .check(Program.ALL);
+                .check(CompiledClasses.ALL);
     }
 
     @Test
@@ -33,13 +33,13 @@ final class ArchitectureTest {
                 .notDependOnEachOther()
                 .because("controllers meet in the store; read what the other one wrote there")
                 .allowEmptyShould(true)
-                .check(Program.ALL);
+                .check(CompiledClasses.ALL);
     }
 
     @Test
     void controllersOnlyPlan() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "pure-control",
                         "a controller turns a view and a time into a plan, so that it can be"
                                 + " simulated; put what acts or waits into an effect");
@@ -52,16 +52,16 @@ final class ArchitectureTest {
                         "dev.covey.master.api.",
                         "dev.covey.master.dispatch.",
                         "dev.covey.master.provision.");
-        Program.written()
-                .filter(type -> Program.within(type.getPackageName(), List.of("master.control")))
-                .forEach(type -> forbid(type, acting, findings));
-        findings.assertNone();
+        CompiledClasses.written()
+                .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("master.control")))
+                .forEach(type -> forbid(type, acting, violations));
+        violations.assertNone();
     }
 
     @Test
     void theKeyValueMachineStandsAlone() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "pure-kv",
                         "applying an entry must give the same result on every member and in every"
                                 + " test: no clock, no input or output, no library");
@@ -83,21 +83,21 @@ final class ArchitectureTest {
                         "java.nio.channels.",
                         "java.io.File",
                         "java.io.RandomAccessFile");
-        Program.written()
-                .filter(type -> Program.within(type.getPackageName(), List.of("kv")))
+        CompiledClasses.written()
+                .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("kv")))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> !startsWith(use, allowed) || startsWith(use, barred))
-                .forEach(use -> findings.add(use.getOriginClass().getName(), use.getDescription()));
-        findings.assertNone();
+                .forEach(use -> violations.add(use.getOriginClass().getName(), use.getDescription()));
+        violations.assertNone();
     }
 
     private static boolean startsWith(Dependency use, List<String> prefixes) {
         return prefixes.stream().anyMatch(use.getTargetClass().getName()::startsWith);
     }
 
-    private static void forbid(JavaClass type, List<String> prefixes, Findings findings) {
+    private static void forbid(JavaClass type, List<String> prefixes, RuleViolations violations) {
         type.getDirectDependenciesFromSelf().stream()
                 .filter(use -> startsWith(use, prefixes))
-                .forEach(use -> findings.add(type.getName(), use.getDescription()));
+                .forEach(use -> violations.add(type.getName(), use.getDescription()));
     }
 }

@@ -96,29 +96,29 @@ final class BannedCallsTest {
     @ParameterizedTest
     @MethodSource("bans")
     void aBannedCallIsMadeInItsPlaceOnly(Ban ban) {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "call-" + ban.owner.substring(ban.owner.lastIndexOf('.') + 1),
                         "clock, chance, threads and processes have one place each, so that a whole"
                                 + " cluster runs in one thread under virtual time; "
                                 + ban.instead);
-        Program.written()
-                .filter(type -> !Program.within(type.getPackageName(), ban.packages))
+        CompiledClasses.written()
+                .filter(type -> !CompiledClasses.within(type.getPackageName(), ban.packages))
                 .flatMap(type -> type.getAccessesFromSelf().stream())
                 .filter(ban::covers)
-                .forEach(use -> findings.add(use.getOriginOwner().getName(), use.getDescription()));
-        findings.assertNone();
+                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
+        violations.assertNone();
     }
 
     @Test
     void onlyTheOutermostPartsPrint() {
-        Findings findings = new Findings("print", "a server's words go to its log; " + OUTPUT);
-        Program.written()
-                .filter(type -> !Program.within(type.getPackageName(), List.of("dist", "cli")))
+        RuleViolations violations = new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
+        CompiledClasses.written()
+                .filter(type -> !CompiledClasses.within(type.getPackageName(), List.of("dist", "cli")))
                 .flatMap(type -> type.getFieldAccessesFromSelf().stream())
                 .filter(use -> use.getTargetOwner().getName().equals("java.lang.System"))
-                .forEach(use -> findings.add(use.getOriginOwner().getName(), use.getDescription()));
-        findings.assertNone();
+                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
+        violations.assertNone();
     }
 
     private static Ban ban(String owner, String names, List<String> packages, String instead) {

@@ -62,19 +62,19 @@ final class LibraryFenceTest {
     @ParameterizedTest
     @MethodSource("fences")
     void aLibraryIsKnownBehindItsFenceOnly(Fence fence) {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "fence",
                         "a heavy library is reached through one place, so that it can be replaced"
                                 + " and its traps are handled once; use that package's own types");
         List<Dependency> uses =
-                Program.written()
+                CompiledClasses.written()
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .filter(use -> use.getTargetClass().getName().startsWith(fence.library))
                         .toList();
         uses.stream()
-                .filter(use -> !Program.within(origin(use), fence.packages))
-                .forEach(use -> findings.add(origin(use), use.getDescription()));
+                .filter(use -> !CompiledClasses.within(origin(use), fence.packages))
+                .forEach(use -> violations.add(origin(use), use.getDescription()));
         Set<String> packages =
                 uses.stream()
                         .map(LibraryFenceTest::origin)
@@ -82,7 +82,7 @@ final class LibraryFenceTest {
         assertThat(packages)
                 .as("packages that know %s; at most %d may", fence.library, fence.most)
                 .hasSizeLessThanOrEqualTo(fence.most);
-        findings.assertNone();
+        violations.assertNone();
     }
 
     private static String origin(Dependency use) {

@@ -25,9 +25,9 @@ final class ModulesGoldenTest {
     void edgesAndLibrariesAreTheOnesWrittenDown() throws IOException {
         String now = render();
         if (Boolean.getBoolean("rewrite")) {
-            Files.writeString(Repository.ROOT.resolve(GOLDEN), now);
+            Files.writeString(RepositoryFiles.ROOT.resolve(GOLDEN), now);
         }
-        List<String> written = Repository.lines(GOLDEN);
+        List<String> written = RepositoryFiles.lines(GOLDEN);
         List<String> found = now.lines().toList();
         assertThat(found).as("in the build. " + REASON).filteredOn(not(written)).isEmpty();
         assertThat(written).as("in the file. " + REASON).filteredOn(not(found)).isEmpty();
@@ -53,7 +53,7 @@ final class ModulesGoldenTest {
 
     private static List<Path> modules() {
         return Pattern.compile("<module>(.*)</module>")
-                .matcher(Repository.text(Path.of("pom.xml")))
+                .matcher(RepositoryFiles.text(Path.of("pom.xml")))
                 .results()
                 .map(found -> Path.of(found.group(1), "pom.xml"))
                 .toList();
@@ -63,7 +63,7 @@ final class ModulesGoldenTest {
     private static String line(Path pom, boolean own) {
         String names =
                 Pattern.compile("(?s)<dependency>(.*?)</dependency>")
-                        .matcher(Repository.text(pom))
+                        .matcher(RepositoryFiles.text(pom))
                         .results()
                         .map(found -> found.group(1))
                         .filter(text -> !text.contains("<scope>test") && !text.contains("test-jar"))

@@ -25,28 +25,28 @@ final class NamesTest {
 
     @Test
     void aTypeIsNamedAfterWhatItIs() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "type-name",
                         "a name says what a thing is or does; these words say nothing. Name the"
                                 + " concept");
-        Program.written()
+        CompiledClasses.written()
                 .filter(type -> !type.getSimpleName().isEmpty())
                 .filter(type -> EMPTY_WORDS.stream().anyMatch(word -> endsIn(type, word)))
-                .forEach(type -> findings.add(type.getName(), "has an empty word in its name"));
-        findings.assertNone();
+                .forEach(type -> violations.add(type.getName(), "has an empty word in its name"));
+        violations.assertNone();
     }
 
     @Test
     void aPackageIsNamedAfterItsConcept() {
-        Findings findings =
-                new Findings("package-name", "a package is one concept; name it after the concept");
-        Program.written()
+        RuleViolations violations =
+                new RuleViolations("package-name", "a package is one concept; name it after the concept");
+        CompiledClasses.written()
                 .map(JavaClass::getPackageName)
                 .distinct()
                 .filter(name -> EMPTY_PACKAGES.contains(name.substring(name.lastIndexOf('.') + 1)))
-                .forEach(name -> findings.add(name, "is named after no concept"));
-        findings.assertNone();
+                .forEach(name -> violations.add(name, "is named after no concept"));
+        violations.assertNone();
     }
 
     private static boolean endsIn(JavaClass type, String word) {

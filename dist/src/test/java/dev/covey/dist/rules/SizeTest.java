@@ -9,77 +9,77 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SizeTest {
-    private static final Parsed MAIN = new Parsed(Repository.java("main"));
-    private static final Parsed TESTS = new Parsed(Repository.java("test"));
+    private static final ParsedSources MAIN = new ParsedSources(RepositoryFiles.java("main"));
+    private static final ParsedSources TESTS = new ParsedSources(RepositoryFiles.java("test"));
 
     @Test
     void aFileHoldsOneConcept() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "file-size", "a file over 600 lines holds more than one concept; split it");
-        for (Path file : Repository.files(".java", ".ts", ".tsx", ".css", ".sh", ".proto")) {
-            List<String> lines = Repository.lines(file);
+        for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".css", ".sh", ".proto")) {
+            List<String> lines = RepositoryFiles.lines(file);
             // Nobody reads or changes what a program has written.
             if (lines.size() > 600 && !lines.getFirst().endsWith("Do not edit.")) {
-                findings.add(file.toString(), "has " + lines.size() + " lines");
+                violations.add(file.toString(), "has " + lines.size() + " lines");
             }
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void aMethodFitsOnAScreen() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "method-size", "a method over 75 lines does several things; name them");
-        for (Parsed parsed : List.of(MAIN, TESTS)) {
+        for (ParsedSources parsed : List.of(MAIN, TESTS)) {
             parsed.methods.stream()
                     .filter(method -> method.lines() > 75)
-                    .forEach(method -> findings.add(method.subject(), "has " + method.lines()));
+                    .forEach(method -> violations.add(method.subject(), "has " + method.lines()));
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void controlFlowIsShallow() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "nesting", "more than 3 levels can't be read; return early or extract");
-        for (Parsed.Method method : MAIN.methods) {
-            int depth = Nesting.of(method.tree());
+        for (ParsedSources.Method method : MAIN.methods) {
+            int depth = NestingDepth.of(method.tree());
             if (depth > 3) {
-                findings.add(method.subject(), "nests " + depth + " levels");
+                violations.add(method.subject(), "nests " + depth + " levels");
             }
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void aConstructorTakesFewThings() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "constructor",
                         "a class that needs more than 10 things does too much; split it");
         MAIN.methods.stream()
                 .filter(SizeTest::isConstructorOfClass)
                 .filter(method -> method.tree().getParameters().size() > 10)
-                .forEach(method -> findings.add(method.subject(), "takes too many"));
-        findings.assertNone();
+                .forEach(method -> violations.add(method.subject(), "takes too many"));
+        violations.assertNone();
     }
 
     @Test
     void mostThingsAreSmall() {
         List<Integer> files =
-                Repository.java("main").stream()
+                RepositoryFiles.java("main").stream()
                         .filter(file -> !file.endsWith("package-info.java"))
-                        .map(file -> Repository.lines(file).size())
+                        .map(file -> RepositoryFiles.lines(file).size())
                         .toList();
-        List<Integer> methods = MAIN.methods.stream().map(Parsed.Method::lines).toList();
+        List<Integer> methods = MAIN.methods.stream().map(ParsedSources.Method::lines).toList();
         assertThat(median(files)).as("median lines of a file").isLessThanOrEqualTo(90);
         assertThat(median(methods)).as("median lines of a method").isLessThanOrEqualTo(6);
     }
 
-    private static boolean isConstructorOfClass(Parsed.Method method) {
+    private static boolean isConstructorOfClass(ParsedSources.Method method) {
         MethodTree tree = method.tree();
         return tree.getName().contentEquals("<init>")
                 && method.owner().tree().getKind() == Tree.Kind.CLASS;

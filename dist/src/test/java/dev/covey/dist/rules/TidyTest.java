@@ -62,61 +62,61 @@ final class TidyTest {
     @ParameterizedTest
     @MethodSource("unwanted")
     void someTextStandsNowhere(Unwanted unwanted) {
-        Findings findings = new Findings(unwanted.rule, unwanted.reason);
-        for (Path file : Repository.files(unwanted.endings.toArray(String[]::new))) {
-            report(file, line -> unwanted.text.matcher(line).find(), findings);
+        RuleViolations violations = new RuleViolations(unwanted.rule, unwanted.reason);
+        for (Path file : RepositoryFiles.files(unwanted.endings.toArray(String[]::new))) {
+            report(file, line -> unwanted.text.matcher(line).find(), violations);
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void linesFitBesideEachOther() {
-        Findings findings =
-                new Findings("line-length", "two files side by side show 100 columns each");
+        RuleViolations violations =
+                new RuleViolations("line-length", "two files side by side show 100 columns each");
         // Formatters do not break texts, and may let a text they broke stick out by a word.
         String text = "^ +(\\+ )?\".{1,85}\"[,;]?$|`[^`]{40,}`|\"[^\"]{70,}\"";
         Pattern unbreakable = Pattern.compile("https?://\\S{30}|[0-9a-f]{64}|^import |" + text);
-        for (Path file : Repository.files(".java", ".ts", ".tsx", ".sh", ".awk", ".proto")) {
+        for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".sh", ".awk", ".proto")) {
             report(
                     file,
                     line -> line.length() > 100 && !unbreakable.matcher(line).find(),
-                    findings);
+                    violations);
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void testsDoNotSleep() {
-        Findings findings =
-                new Findings(
+        RuleViolations violations =
+                new RuleViolations(
                         "sleep",
                         "a sleep is too short or too long: await a condition with a bound");
-        for (Path file : Repository.java("test")) {
-            report(file, line -> line.contains("Thread.sle" + "ep("), findings);
+        for (Path file : RepositoryFiles.java("test")) {
+            report(file, line -> line.contains("Thread.sle" + "ep("), violations);
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
     @Test
     void everyTestExpectsSomething() {
-        Findings findings = new Findings("no-assertion", "a test that expects nothing cannot fail");
+        RuleViolations violations = new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
         Pattern expects =
                 Pattern.compile("assert|expect|verify|check\\(|\\.isEqualTo|extends \\w+Suite");
-        for (Path file : Repository.files("Test.java", ".test.ts", ".test.tsx", ".spec.ts")) {
-            String text = Repository.text(file);
+        for (Path file : RepositoryFiles.files("Test.java", ".test.ts", ".test.tsx", ".spec.ts")) {
+            String text = RepositoryFiles.text(file);
             boolean inherits = Pattern.compile("extends \\w*Conformance").matcher(text).find();
             if (!expects.matcher(text).find() && !inherits) {
-                findings.add(file.toString(), "expects nothing");
+                violations.add(file.toString(), "expects nothing");
             }
         }
-        findings.assertNone();
+        violations.assertNone();
     }
 
-    private static void report(Path file, Predicate<String> unwanted, Findings findings) {
-        List<String> lines = Repository.lines(file);
+    private static void report(Path file, Predicate<String> unwanted, RuleViolations violations) {
+        List<String> lines = RepositoryFiles.lines(file);
         for (int i = 0; i < lines.size(); i++) {
             if (unwanted.test(lines.get(i))) {
-                findings.add(file.toString(), "line " + (i + 1) + ": " + lines.get(i).strip());
+                violations.add(file.toString(), "line " + (i + 1) + ": " + lines.get(i).strip());
             }
         }
     }

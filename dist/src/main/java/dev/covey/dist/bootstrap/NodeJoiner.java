@@ -1,0 +1,289 @@
+package dev.covey.dist.bootstrap;
+
+import dev.covey.model.NodeLink;
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.DirectoryLock;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.HostPort;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.NodeRole;
+import dev.covey.model.json.Json;
+import dev.covey.pki.ca.SigningRequest;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.identity.MasterKeyFiles;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.join.DialProof;
+import dev.covey.pki.join.JoinString;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Joins this machine to a cluster with a join string. An interrupted join can be repeated with the
+ * same string: the key stays in the data directory, and masters accept it again until the node
+ * first reports.
+ */
+public final class NodeJoiner {
+
+    /** The error code for an unanswered join, which may have succeeded. */
+    public static final String UNANSWERED = JoinAdmissionPoller.UNANSWERED;
+
+    private final Clock clock;
+    private final String version;
+    private final Consumer<String> notes;
+    private final PortHolder holder;
+
+    /**
+     * A server that holds this machine's ports before the join and must release them for the
+     * dial-back check of a master or witness.
+     */
+    public interface PortHolder {
+        /** Frees the ports. */
+        void releasePorts();
+
+        /** Binds the ports again. */
+        void rebindPorts();
+    }
+
+    private static final PortHolder NOBODY =
+            new PortHolder() {
+                @Override
+                public void releasePorts() {}
+
+                @Override
+                public void rebindPorts() {}
+            };
+
+    /**
+     * Creates a joiner for this version of Covey.
+     *
+     * @param notes receives progress messages
+     */
+    public NodeJoiner(Clock clock, String version, Consumer<String> notes) {
+        this(clock, version, notes, NOBODY);
+    }
+
+    /** Creates a joiner for a machine on which another server holds the node's ports. */
+    public NodeJoiner(Clock clock, String version, Consumer<String> notes, PortHolder holder) {
+        this.clock = clock;
+        this.version = version;
+        this.notes = notes;
+        this.holder = holder;
+    }
+
+    /**
+     * Runs all local and remote checks without joining, and returns the master that responded.
+     * Throws one error that lists every failure, including those in {@code known}.
+     */
+    public HostPort check(
+            JoinString string, DataDirectory directory, NodePlan plan, List<String> known) {
+        P256Key key =
+                directory.unfinished()
+                        ? new IdentityDirectory(directory.pki()).key()
+                        : P256Key.generate();
+        return check(string, directory, plan, known, key);
+    }
+
+    private HostPort check(
+            JoinString string,
+            DataDirectory directory,
+            NodePlan plan,
+            List<String> known,
+            P256Key key) {
+        if (!mayVote(string)) {
+            return checked(string, directory, plan, known, key);
+        }
+        holder.releasePorts();
+        try {
+            return checked(string, directory, plan, known, key);
+        } finally {
+            holder.rebindPorts();
+        }
+    }
+
+    private static boolean mayVote(JoinString string) {
+        return string.roles().stream().anyMatch(NodeRole::mayVote);
+    }
+
+    private HostPort checked(
+            JoinString string,
+            DataDirectory directory,
+            NodePlan plan,
+            List<String> known,
+            P256Key key) {
+        boolean member = mayVote(string);
+        List<String> faults = new ArrayList<>(known);
+        faults.addAll(plan.faults(directory.root(), string.roles(), clock.instant()));
+        JoinClient client = new JoinClient(string, clock);
+        Optional<HostPort> answers = client.reachable(faults);
+        answers.ifPresent(
+                port -> {
+                    ObjectNode body = request(string, plan, key);
+                    JsonNode check = client.send(port, "/v1/join:check", body);
+                    check.path("faults").forEach(f -> faults.add(f.path("detail").asString("")));
+                    if (check.path("masters").isEmpty()) {
+                        throw new ProblemException(
+                                new Problem.Forbidden("join_refused", String.join("\n", faults)));
+                    }
+                    if (check.path("approval").asBoolean(false)) {
+                        notes.accept("An administrator must approve this machine.");
+                    }
+                    faults.addAll(dial(client, plan, member, check, body));
+                });
+        NodePlan.check(faults);
+        return answers.orElseThrow();
+    }
+
+    private List<String> dial(
+            JoinClient client, NodePlan plan, boolean member, JsonNode check, ObjectNode body) {
+        try (TaskRunner tasks = new TaskRunner("join")) {
+            JoinConnectivityCheck connectivityCheck = new JoinConnectivityCheck(client, plan, member, tasks);
+            List<AdvertisedMember> masters = check.path("masters").valueStream().map(AdvertisedMember::of).toList();
+            connectivityCheck.run(masters, body, DialProof.generate(IdGenerator.secure()::secret));
+            connectivityCheck.notes().forEach(notes);
+            return connectivityCheck.faults();
+        }
+    }
+
+    /**
+     * Joins and populates the data directory. A rejected join leaves nothing behind; an unanswered
+     * one keeps the key for a retry.
+     */
+    public NodeFile join(JoinString string, DataDirectory directory, NodePlan plan) {
+        boolean again = directory.unfinished();
+        if (!again) {
+            directory.checkEmpty();
+        }
+        // Fail on a locked directory before contacting any master.
+        directory.holder().ifPresent(_ -> directory.lock().close());
+        HostPort master = check(string, directory, plan, List.of());
+        try (DirectoryLock _ = directory.begin()) {
+            IdentityDirectory identities = new IdentityDirectory(directory.pki());
+            P256Key key = identities.key();
+            JsonNode answer = admitted(string, directory, plan, key, again, master);
+            JoinReply reply = Json.read(answer, JoinReply.class);
+            store(reply, directory, identities, key);
+            SecretFile.write(directory.joinedWith(), string.secretId());
+            NodeFile node = node(reply, plan, string);
+            directory.write(node);
+            return node;
+        }
+    }
+
+    private JsonNode admitted(
+            JoinString string,
+            DataDirectory directory,
+            NodePlan plan,
+            P256Key key,
+            boolean again,
+            HostPort first) {
+        List<HostPort> masters =
+                Stream.concat(Stream.of(first), string.masters().stream()).distinct().toList();
+        try {
+            return new JoinAdmissionPoller(
+                            new JoinClient(string, clock),
+                            masters,
+                            clock,
+                            () -> notes.accept(waiting(plan, key)),
+                            notes)
+                    .ask(request(string, plan, key));
+        } catch (ProblemException e) {
+            // Keep the key if an attempt may already have been accepted with it.
+            if (!again && !e.problem().code().equals(JoinAdmissionPoller.UNANSWERED)) {
+                directory.erase();
+            }
+            throw e;
+        }
+    }
+
+    private static String waiting(NodePlan plan, P256Key key) {
+        return """
+        Waiting for an administrator to let this machine in. Its key is
+
+          %s
+
+        Compare it with what 'covey join-info --pending' shows on a master, then let it in there \
+        with 'covey node approve %s'.\
+        """
+                .formatted(X509Fingerprint.brief(key.pin()), plan.name());
+    }
+
+    private ObjectNode request(JoinString string, NodePlan plan, P256Key key) {
+        ObjectNode body = Json.object();
+        body.put("secretId", string.secretId());
+        body.put("secret", string.secret().text());
+        body.put("name", plan.name());
+        body.set("roles", Json.tree(new Roles(string.roles())).get("roles"));
+        body.put("signingRequest", base64(SigningRequest.create(key)));
+        body.set("links", Json.tree(new Links(plan.links())).get("links"));
+        body.put("publicAddress", plan.publicAddress());
+        body.set("ports", Json.tree(plan.ports()));
+        body.put("zone", plan.zone());
+        body.put("version", version);
+        body.put("clockMillis", clock.millis());
+        return body;
+    }
+
+    private record Roles(java.util.Set<NodeRole> roles) {}
+
+    private record Links(List<NodeLink> links) {}
+
+    private static void store(
+            JoinReply reply, DataDirectory directory, IdentityDirectory identities, P256Key key) {
+        var chain = reply.chain().stream().map(c -> PemCodec.certificate(bytes(c))).toList();
+        TrustBundle bundle =
+                new TrustBundle(
+                        reply.authorities().stream().map(c -> PemCodec.certificate(bytes(c))).toList());
+        identities.store(new NodeIdentity(key, chain, bundle));
+        reply.sealedKeys()
+                .map(box -> MasterKeys.unwrap(bytes(box), key, bundle))
+                .ifPresent(keys -> new MasterKeyFiles(directory.pki()).store(keys, key));
+        SecretFile.write(directory.masters(), bytes(reply.masters()));
+    }
+
+    private static NodeFile node(JoinReply reply, NodePlan plan, JoinString string) {
+        return new NodeFile(
+                reply.clusterId(),
+                reply.clusterName(),
+                reply.nodeId(),
+                reply.name(),
+                string.roles(),
+                plan.zone(),
+                plan.links(),
+                plan.publicAddress(),
+                plan.ports(),
+                plan.listen(),
+                plan.certificate().map(f -> f.toAbsolutePath().toString()),
+                plan.certificateKey().map(f -> f.toAbsolutePath().toString()),
+                false);
+    }
+
+    private static String base64(byte[] content) {
+        return Base64.getEncoder().encodeToString(content);
+    }
+
+    private static byte[] bytes(String base64) {
+        try {
+            return Base64.getDecoder().decode(base64);
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(
+                    new Problem.Malformed(
+                            "malformed_reply", "The master's response is malformed."));
+        }
+    }
+}

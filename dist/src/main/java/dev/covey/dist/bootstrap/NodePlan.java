@@ -1,0 +1,93 @@
+package dev.covey.dist.bootstrap;
+
+import dev.covey.dist.preflight.ProvidedCertificate;
+import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.NodeRole;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The settings of a node that is about to be created.
+ *
+ * @param certificate PEM file for the console's port; absent for one of the cluster's own
+ */
+public record NodePlan(
+        String name,
+        String zone,
+        List<NodeLink> links,
+        String publicAddress,
+        NodePorts ports,
+        String listen,
+        Optional<Path> certificate,
+        Optional<Path> certificateKey) {
+
+    /** Returns a copy with a different public address. */
+    public NodePlan withPublicAddress(String address) {
+        return new NodePlan(name, zone, links, address, ports, listen, certificate, certificateKey);
+    }
+
+    /** Returns a message for each failed preflight check. */
+    public List<String> faults(Path dataDirectory, Set<NodeRole> roles, Instant now) {
+        List<String> faults = new ArrayList<>(PreflightChecks.disk(dataDirectory));
+        faults.addAll(PreflightChecks.ports(listen, ports, roles));
+        faults.addAll(PreflightChecks.addresses(links.stream().map(NodeLink::address).toList()));
+        if (roles.stream().anyMatch(NodeRole::mayVote)) {
+            links.stream()
+                    .filter(link -> AddressDetector.excludes(listen, link.address()))
+                    .map(this::unheard)
+                    .forEach(faults::add);
+        }
+        faults.addAll(certificateFaults(certificate, certificateKey, publicAddress, now));
+        return faults;
+    }
+
+    private String unheard(NodeLink link) {
+        return "Expected --link%d to be where this node listens, but it is %s and --listen is %s: other nodes could not connect. Leave one of the two out."
+                .formatted(link.number(), link.address(), listen);
+    }
+
+    /** Returns a message for each problem with a user-supplied console certificate. */
+    public static List<String> certificateFaults(
+            Optional<Path> certificate, Optional<Path> key, String publicAddress, Instant now) {
+        if (certificate.isPresent() != key.isPresent()) {
+            return List.of(
+                    "Expected --tls-cert and --tls-key together, but only one is given. Give"
+                            + " both.");
+        }
+        return certificate
+                .map(file -> ProvidedCertificate.faults(file, key.orElseThrow(), publicAddress, now))
+                .orElse(List.of());
+    }
+
+    /** Throws an error that lists all failures, if there are any. */
+    public static void check(List<String> faults) {
+        if (!faults.isEmpty()) {
+            throw new ProblemException(
+                    new Problem.Conflict("preflight_failed", String.join("\n", faults)));
+        }
+    }
+
+    /** Returns warnings that do not prevent creating the node. */
+    public List<String> warnings() {
+        if (AddressDetector.isLoopback(listen)) {
+            return List.of(
+                    "With --listen %s only nodes on this machine can reach this one."
+                            .formatted(listen));
+        }
+        return AddressDetector.isPrivate(publicAddress)
+                ? List.of(
+                        "The address %s is private: only machines on the same network can reach it."
+                                        .formatted(publicAddress)
+                                + " Set --public-address if users connect from elsewhere.")
+                : List.of();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.covey.dist.command;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.LoginContexts;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.dist.bootstrap.NodePlan;
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.DirectoryLock;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.node.RunningNode;
+import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.dist.program.InstallDirectory;
+import dev.covey.dist.recovery.StoreSwitchover;
+import dev.covey.dist.service.SystemService;
+import dev.covey.dist.witness.OtherClusters;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.task.ShutdownHook;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Runs the node of a data directory, in this process or as a service. */
+final class NodeRunner {
+
+    private static final Duration READY = Duration.ofMinutes(2);
+    private static final Duration MAX_END = Duration.ofSeconds(20);
+
+    private NodeRunner() {}
+
+    /** Runs the node in this process until shutdown; calls {@code whenReady} once. */
+    static void run(DataDirectory directory, Runnable whenReady) {
+        run(directory, whenReady, false);
+    }
+
+    /**
+     * Like {@link #run}, but etcd, the VPN core and load balancers keep running for a restart to
+     * adopt.
+     */
+    static void runRestartable(DataDirectory directory, Runnable whenReady) {
+        run(directory, whenReady, true);
+    }
+
+    private static void run(DataDirectory directory, Runnable whenReady, boolean restartable) {
+        NodeFile file = requireNode(directory);
+        if (file.mayVote()) {
+            NodePlan.check(PreflightChecks.freeSpace(directory.root()));
+        }
+        boolean stopDaemons = !restartable;
+        ShutdownHook exit = new ShutdownHook(MAX_END);
+        try (DirectoryLock _ = directory.lock()) {
+            try (RunningNode node = start(directory, file);
+                    OtherClusters _ =
+                            file.witness() ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
+                if (stopDaemons) {
+                    node.stopCoreOnClose();
+                }
+                node.serve(whenReady, exit.requested());
+            } catch (ProblemException e) {
+                stopDaemons |= e.problem().code().equals("removed");
+                throw e;
+            } finally {
+                if (stopDaemons) {
+                    directory.stopDaemons();
+                }
+            }
+        } finally {
+            exit.done();
+        }
+    }
+
+    private static RunningNode start(DataDirectory directory, NodeFile file) {
+        new StoreSwitchover(directory).finish();
+        return RunningNode.start(directory, file, InstallDirectory.find());
+    }
+
+    /**
+     * Starts the node as a service and waits until it is ready. Restarts a running service only if
+     * its version differs or {@code restart} is set.
+     */
+    static String serve(DataDirectory directory, boolean restart) {
+        requireNode(directory);
+        SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
+        Optional<String> holder = directory.holder();
+        if (holder.isEmpty() || restart || !SystemService.runs(InstallDirectory.find(), holder.get())) {
+            if (holder.isPresent() && !service.installed()) {
+                throw new ProblemException(
+                        new Problem.Conflict(
+                                "already_running",
+                                "Expected to start %s as a service, but process %s runs from it. Stop that one first."
+                                        .formatted(directory.root(), holder.get())));
+            }
+            service.install();
+        }
+        awaitReady(directory);
+        return service.remark();
+    }
+
+    /** Reports that the node is ready. */
+    static void ready(OutputPrinter output, DataDirectory directory) {
+        NodeFile node = requireNode(directory);
+        output.done(
+                Json.object()
+                        .put("cluster", node.clusterName())
+                        .put("node", node.name())
+                        .put("id", node.nodeId()),
+                "The node is ready.");
+    }
+
+    /** Waits until the process that runs from the directory, or is about to, is ready. */
+    static void awaitReady(DataDirectory directory) {
+        Clock clock = Clock.system();
+        long since = clock.nanos();
+        while (!directory.isReady()) {
+            if (clock.since(since).compareTo(READY) > 0) {
+                throw new ProblemException(
+                        new Problem.Failed(
+                                "not_ready",
+                                "Expected the node to be ready in %d s, but it is still starting. See %s or 'journalctl -u covey'."
+                                        .formatted(READY.toSeconds(), directory.log())));
+            }
+            TaskRunner.pause(Duration.ofMillis(100));
+        }
+    }
+
+    /** Returns a client for the local master, authenticated as root. */
+    static ApiClient client(DataDirectory directory) {
+        ApiTarget.Overrides here = new ApiTarget.Overrides(null, null, directory.root());
+        return new ApiClient(ApiTarget.find(here, LoginContexts.ofUser()));
+    }
+
+    static NodeFile requireNode(DataDirectory directory) {
+        return directory.node().orElseThrow(() -> none(directory));
+    }
+
+    private static ProblemException none(DataDirectory directory) {
+        String message =
+                directory.unfinished()
+                        ? "Expected a node in %s, but it holds an unfinished join. Repeat 'covey"
+                                + " join' with the same join string."
+                        : "Expected a node in %s, but there is none. Create one with 'covey up',"
+                                + " 'covey create' or 'covey join'.";
+        return new ProblemException(
+                new Problem.Conflict("no_node", message.formatted(directory.root())));
+    }
+
+    /** Refuses a directory that holds a node. */
+    static void requireNoNode(DataDirectory directory) {
+        directory
+                .node()
+                .ifPresent(
+                        node -> {
+                            throw new ProblemException(
+                                    new Problem.Conflict(
+                                            "already_in_cluster",
+                                            "Expected no node on this machine, but %s holds '%s'"
+                                                            .formatted(
+                                                                    directory.root(), node.name())
+                                                    + " of cluster '%s'. Use --leave-current to put"
+                                                            .formatted(node.clusterName())
+                                                    + " it aside and join another."));
+                        });
+    }
+}

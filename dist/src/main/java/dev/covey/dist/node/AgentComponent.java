@@ -1,0 +1,328 @@
+package dev.covey.dist.node;
+
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.balancer.haproxy.HaproxyDriver;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.health.HostMonitor;
+import dev.covey.agent.host.BootClock;
+import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.host.HostMetricsReader;
+import dev.covey.agent.instance.NodeRequestHandler;
+import dev.covey.agent.instance.ContainerOperations;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.ImageExporter;
+import dev.covey.agent.instance.ContainerReconciler;
+import dev.covey.agent.instance.LogArchive;
+import dev.covey.agent.instance.RestartRequests;
+import dev.covey.agent.instance.docker.DockerEngine;
+import dev.covey.agent.instance.docker.DockerClientWarmup;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.watchdog.ProcessWatchdog;
+import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.meter.HeartbeatMetrics;
+import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.network.NetworkReconciler;
+import dev.covey.agent.network.wireguard.WireGuardDriver;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.worker.VpnReconciler;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.health.HealthServer;
+import dev.covey.dist.health.NodeHealth;
+import dev.covey.dist.program.BuildVersion;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.store.EtcdStore;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Metrics;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Wires up and runs a node's agent: the session with the active master and the workload
+ * reconcilers.
+ */
+final class AgentComponent implements AutoCloseable {
+
+    private final NodeContext context;
+    private final MasterConnector connector;
+    private final HeartbeatMetrics metrics = new HeartbeatMetrics();
+    private final StatusReporter report = new StatusReporter();
+    private final VpnDriver driver;
+    private final SingletonLeases leases;
+    private final InstanceLoadSampler sampler;
+    private final HaproxyDriver proxy;
+    private final WireGuardDriver tunnels;
+    private final CloseStack stack = new CloseStack();
+    private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
+
+    static AgentComponent start(
+            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end) {
+        try {
+            return new AgentComponent(context, links, manager, end);
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "agent_start",
+                            "Expected to read this worker's saved state, but: %s. Check its disk."
+                                    .formatted(e.getMessage())));
+        }
+    }
+
+    private AgentComponent(
+            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end)
+            throws IOException {
+        this.context = context;
+        Path directory = context.directory().agent();
+        DesiredState desired = new DesiredState();
+        DesiredStateLog log = stack.add(new DesiredStateLog(directory.resolve("desired"), desired));
+        UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
+        ClusterTimeEstimate time = new ClusterTimeEstimate(context.clock());
+        driver = new DriverFactory(context).vpn();
+        TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
+        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
+        HostsFiles files = new HostsFiles(context.node().nodeId(), directory.resolve("names"));
+        DockerEngine engine = stack.add(docker(files));
+        RestartRequests restarts = new RestartRequests();
+        leases = createLeases();
+        proxy = haproxy(directory);
+        tunnels = wireGuard(directory);
+        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+        MasterSessionHandler.Dependencies dependencies =
+                new MasterSessionHandler.Dependencies(
+                        self(links),
+                        desired,
+                        report,
+                        journal,
+                        certificates,
+                        manager::onRoleAssigned,
+                        attendant(engine.operations(context.tasks()), restarts),
+                        time,
+                        leases,
+                        Optional.of(stack.add(new DriverFactory(context).prober(report))));
+        manager.onTrouble(now -> report.warnings("master", now));
+        MasterAddressBook book =
+                new MasterAddressBook(context.directory().masters(), certificates, Optional.of(own()));
+        connector = new MasterConnector(links, book, dependencies, why -> end.accept(removed(why)));
+        monitor(report, manager);
+        VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
+        // Closed in reverse order: the meter takes a final reading once nothing else uses the
+        // driver, so a planned stop loses no usage.
+        stack.add(() -> driver.stop(coreOnClose));
+        stack.add(() -> meter.finish(coreOnClose == VpnDriver.StopMode.ENDS));
+        StepLoop talking = loop("session", connector);
+        connector.onWork(talking::wake);
+        StepLoop working = loop("worker", reconciler);
+        desired.onChange(working::wake);
+        DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
+        StepLoop keeping = loop("instances", keeper(desired, engine, restarts, disks, report));
+        wake(keeping, desired, restarts);
+        leases.onChange(talking::wake, keeping::wake);
+        driver.onChange(working::wake);
+        report.onChange(talking::wake);
+        meter.onChange(talking::wake);
+        working.start();
+        loop("meter", meter).start();
+        keeping.start();
+        others(desired, files, report).forEach(StepLoop::start);
+        loop("disks", disks).start();
+        talking.start();
+    }
+
+    private void monitor(StatusReporter report, NodeRoleManager manager) throws IOException {
+        HostMonitor host =
+                stack.add(new HostMonitor(context.directory().agent(), report, context.clock()));
+        stack.add(
+                new HealthServer(
+                        context.directory().healthSocket(),
+                        () -> health(host, manager),
+                        context.tasks()));
+    }
+
+    private NodeHealth health(HostMonitor host, NodeRoleManager manager) {
+        return new NodeHealth(
+                master(),
+                connector.status().why(),
+                connector.duplicate().orElse(""),
+                manager.store().flatMap(EtcdStore::trouble).orElse(""),
+                host.alerts());
+    }
+
+    /** Wakes the container loop on changes that a user may be waiting for. */
+    private void wake(StepLoop keeping, DesiredState desired, RestartRequests restarts) {
+        desired.onChange(keeping::wake);
+        restarts.onRequested(keeping::wake);
+        context.images().onSettled(keeping::wake);
+    }
+
+    private NodeRequestHandler attendant(ContainerOperations operations, RestartRequests restarts) {
+        Path passing = context.directory().agent().resolve("images");
+        return new NodeRequestHandler(operations, restarts, new ImageExporter(operations, passing), context.tasks());
+    }
+
+    /** Creates the loops that depend only on the desired state. */
+    private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
+        List<StepLoop> others =
+                List.of(
+                        loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                        loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
+        others.forEach(each -> desired.onChange(each::wake));
+        return others;
+    }
+
+    private MasterSessionHandler.AgentInfo self(MasterLinks links) {
+        return new MasterSessionHandler.AgentInfo(
+                BuildVersion.text(),
+                context.ids().id(),
+                LocalAddresses::list,
+                () ->
+                        metrics.metrics().toBuilder()
+                                .addAllLinks(links.sights())
+                                .addAllInstances(sampler.read())
+                                .addAllMembers(proxy.loads())
+                                .build(),
+                context.clock(),
+                context.ids());
+    }
+
+    private DockerEngine docker(HostsFiles files) {
+        Path socket = context.directory().ready().resolveSibling("podman.sock");
+        if (System.getenv("COVEY_TRAIN") != null) {
+            Path own = socket.resolveSibling("rehearsal.sock");
+            context.tasks().execute(() -> DockerClientWarmup.run(own, files, context.tasks(), context.clock()));
+        }
+        LogArchive logs =
+                new LogArchive(context.directory().agent().resolve("instance-logs"), context.clock());
+        loop("instance-logs", logs).start();
+        return new DockerEngine(
+                context.node().nodeId(), socket, files, logs, System.getenv(), context.clock());
+    }
+
+    private HaproxyDriver haproxy(Path directory) {
+        return new HaproxyDriver(directory.resolve("balancers"), System.getenv(), context.clock());
+    }
+
+    private WireGuardDriver wireGuard(Path directory) throws IOException {
+        return new WireGuardDriver(
+                context.node().nodeId(),
+                directory.resolve("tunnel.key"),
+                NodePorts.tunnels(context.node().ports()),
+                System.getenv().getOrDefault("PATH", ""),
+                context.ids()::secret);
+    }
+
+    private HostMetricsReader vitals() {
+        return new HostMetricsReader(Path.of("/proc"), context.directory().root());
+    }
+
+    private ContainerReconciler keeper(
+            DesiredState desired, DockerEngine engine, RestartRequests restarts, DiskQuotaEnforcer disks, StatusReporter report)
+            throws IOException {
+        HostMetrics hostMetrics = vitals().read(context.clock().nanos());
+        Capacity capacity =
+                Capacity.newBuilder()
+                        .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
+                        .setMemoryBytes(hostMetrics.memoryTotalBytes())
+                        .setDiskBytes(hostMetrics.diskTotalBytes())
+                        .setBalancer(proxy.isAvailable())
+                        .setTunnelKey(tunnels.key())
+                        .build();
+        loop("gauge", sampler).start();
+        return new ContainerReconciler(
+                desired,
+                new ContainerReconciler.Ports(
+                        engine,
+                        context.images(),
+                        () -> capacity,
+                        () -> connector.status().live(),
+                        restarts,
+                        leases,
+                        sampler,
+                        disks),
+                report,
+                MasterAddressBook.TextStorage.file(context.directory().agent().resolve("instances")));
+    }
+
+    private SingletonLeases createLeases() throws IOException {
+        BootClock clock = new BootClock(Path.of("/proc/uptime"));
+        return new SingletonLeases(
+                clock, ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), clock));
+    }
+
+    private StepLoop loop(String name, StepLoop.Step step) {
+        return stack.add(new StepLoop(name, step, context.clock()));
+    }
+
+    /**
+     * Returns the address at which the agent reaches a master on the same node: loopback, or the
+     * single listen address.
+     */
+    private MasterAddressBook.LocalMaster own() {
+        NodeFile node = context.node();
+        return new MasterAddressBook.LocalMaster(node.nodeId(), node.localEndpoint(node.ports().agents()));
+    }
+
+    private static Problem removed(String why) {
+        return new Problem.Forbidden(
+                "removed",
+                "This node was removed from its cluster: %s Run 'covey uninstall' or join again with"
+                                .formatted(why)
+                        + " 'covey join --leave-current'.");
+    }
+
+    /**
+     * Returns true once a master accepts this node's heartbeats, or the worker serves its saved
+     * assignments.
+     */
+    boolean ready() {
+        return connector.status().live() || (serves() && connector.duplicate().isEmpty());
+    }
+
+    void stopCoreOnClose() {
+        coreOnClose = VpnDriver.StopMode.ENDS;
+    }
+
+    /** Replaces the node's warnings from one source. */
+    void warn(String source, List<String> warnings) {
+        report.warnings(source, warnings);
+    }
+
+    /** Why it is not ready. */
+    String notReadyReason() {
+        return "no master takes its heartbeats: " + connector.status().why();
+    }
+
+    /** Returns the master that accepts this node's heartbeats, or an empty string. */
+    String master() {
+        return connector.status().live() ? connector.status().master() : "";
+    }
+
+    /** True while the core answers. */
+    boolean serves() {
+        return driver.read().isPresent();
+    }
+
+    /** Returns the node's current metrics. */
+    Metrics metrics() {
+        return metrics.metrics();
+    }
+
+    @Override
+    public void close() {
+        stack.close();
+    }
+}

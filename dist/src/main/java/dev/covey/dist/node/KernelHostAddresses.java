@@ -1,0 +1,147 @@
+package dev.covey.dist.node;
+
+import dev.covey.agent.host.LeasedAddress;
+import dev.covey.agent.host.ArpClient;
+import dev.covey.master.address.HostAddresses;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.VirtualIp;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.nio.file.AccessDeniedException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Adds, announces and removes the virtual IP on this machine's interfaces. Thread-safe.
+ *
+ * @param listen this master's listen address
+ */
+record KernelHostAddresses(String listen) implements HostAddresses {
+
+    private static final int WHOLE = 32;
+
+    @Override
+    public void check(VirtualIp ip) {
+        run(
+                ip,
+                () -> {
+                    FieldChecks.that(
+                            listen.equals("0.0.0.0") || listen.equals("::"),
+                            "--listen of each master",
+                            "0.0.0.0, so that it serves the virtual IP, too",
+                            listen);
+                    Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
+                    Optional<String> owner =
+                            neighbours.isEmpty()
+                                    ? Optional.empty()
+                                    : neighbours.get().owner(address(ip));
+                    if (owner.isPresent()) {
+                        throw taken(ip, owner.get());
+                    }
+                });
+    }
+
+    @Override
+    public void hold(VirtualIp ip, Duration lifetime) {
+        run(ip, () -> lent(ip).assign(lifetime));
+    }
+
+    @Override
+    public void announce(VirtualIp ip) {
+        run(
+                ip,
+                () -> {
+                    Optional<ArpClient> neighbours = ArpClient.of(findInterface(ip));
+                    if (neighbours.isPresent()) {
+                        neighbours.get().announce(address(ip));
+                    }
+                });
+    }
+
+    @Override
+    public void release(VirtualIp ip) {
+        run(ip, () -> lent(ip).release());
+    }
+
+    private static LeasedAddress lent(VirtualIp ip) throws IOException {
+        return new LeasedAddress(address(ip), findInterface(ip).getIndex());
+    }
+
+    private static Inet4Address address(VirtualIp ip) {
+        return (Inet4Address) InetAddress.ofLiteral(ip.address());
+    }
+
+    /** The interface that was named, or the one that has an address in the same network. */
+    private static NetworkInterface findInterface(VirtualIp ip) throws IOException {
+        String name = ip.networkInterface();
+        InetAddress address = address(ip);
+        return NetworkInterface.networkInterfaces()
+                .filter(
+                        at ->
+                                name.isEmpty()
+                                        ? at.getInterfaceAddresses().stream()
+                                                .anyMatch(own -> isNear(own, address))
+                                        : at.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(nowhere(ip)));
+    }
+
+    private static boolean isNear(InterfaceAddress own, InetAddress address) {
+        int prefix = own.getNetworkPrefixLength();
+        return own.getAddress() instanceof Inet4Address
+                && prefix > 0
+                && prefix < WHOLE
+                && (number(own.getAddress()) ^ number(address)) >>> (WHOLE - prefix) == 0;
+    }
+
+    private static int number(InetAddress address) {
+        return java.nio.ByteBuffer.wrap(address.getAddress()).getInt();
+    }
+
+    private static Problem nowhere(VirtualIp ip) {
+        return ip.networkInterface().isEmpty()
+                ? new Problem.Invalid(
+                        "address",
+                        "in a network that the active master is in; --interface names another",
+                        ip.address())
+                : new Problem.Invalid(
+                        "interface",
+                        "a network interface of the active master",
+                        ip.networkInterface());
+    }
+
+    private static ProblemException taken(VirtualIp ip, String owner) {
+        return new ProblemException(
+                new Problem.Conflict(
+                        "address_in_use",
+                        "Expected %s to be free, but the machine with hardware address %s has it. Choose another one."
+                                .formatted(ip.address(), owner)));
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private static void run(VirtualIp ip, Step step) {
+        try {
+            step.run();
+        } catch (AccessDeniedException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "no_privilege",
+                            "Expected to assign the address %s to this machine, but permission was denied. Run Covey as root on each master."
+                                    .formatted(ip.address())));
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "virtual_ip",
+                            "Expected to give this machine the address %s, but: %s."
+                                    .formatted(ip.address(), e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,395 @@
+package dev.covey.dist.node;
+
+import dev.covey.pki.Sha256Digests;
+import dev.covey.dist.bundle.PackageBuilder;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.preflight.AddressDetector;
+import dev.covey.master.acme.DomainCertificateJob;
+import dev.covey.master.acme.PublicCertificateJob;
+import dev.covey.master.api.ApiDependencies;
+import dev.covey.master.api.MasterApi;
+import dev.covey.master.api.auth.LocalRoot;
+import dev.covey.master.api.forward.HttpsMasterForwarder;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.resource.JoinCommandFormatter;
+import dev.covey.master.api.resource.TlsProbe;
+import dev.covey.master.api.server.HttpLimits;
+import dev.covey.master.api.server.EmbeddedHttpServer;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
+import dev.covey.master.control.operations.JobCommandRunner;
+import dev.covey.master.crew.ElasticWorkerJoinJob;
+import dev.covey.master.crew.ElasticWorkerLeaveJob;
+import dev.covey.master.dispatch.MasterListBuilder;
+import dev.covey.master.dns.ZoneServer;
+import dev.covey.master.errand.NodeRequestBroker;
+import dev.covey.master.errand.ImageReceiver;
+import dev.covey.master.errand.ImagePullJob;
+import dev.covey.master.errand.SnapshotJob;
+import dev.covey.master.fleet.LinkCheckJob;
+import dev.covey.master.fleet.RemoteClient;
+import dev.covey.master.openstack.ServerSnapshotJob;
+import dev.covey.master.provision.RemoteBootstrapJob;
+import dev.covey.master.reign.ControlPlane;
+import dev.covey.master.reign.StepScheduler;
+import dev.covey.master.reign.MasterContext;
+import dev.covey.master.rollout.RolloutJob;
+import dev.covey.master.rotation.AuthorityRotation;
+import dev.covey.master.rotation.SuccessorCaFactory;
+import dev.covey.master.rotation.KeyRotation;
+import dev.covey.master.rotation.NextKeys;
+import dev.covey.master.rotation.RotationDependencies;
+import dev.covey.master.swap.SwapJob;
+import dev.covey.master.telemetry.ClusterMetrics;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.password.PasswordHasher;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.pki.tls.ExpectedPeer;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.TrustEvents;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.store.EtcdStore;
+import dev.covey.wire.MastersList;
+import dev.covey.wire.link.ForwardedService;
+import dev.covey.wire.link.MultipathServer;
+import dev.covey.wire.server.GrpcAgentServer;
+import dev.covey.wire.v1.Errand;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** Wires up and runs a master: database, control plane, agent port and API. */
+final class MasterComponent implements MemberComponent {
+
+    private static final Duration PACK_AFTER = Duration.ofSeconds(30);
+
+    /** Short, because a suspend or a clock change can expire the certificate suddenly. */
+    private static final Duration RENEWAL_LOOK = Duration.ofMinutes(1);
+
+    /** Short, so that a new name or address is in the certificate before clients use it. */
+    private static final Duration NAMES_LOOK = Duration.ofSeconds(2);
+
+    private static final Duration IMAGES_LOOK = Duration.ofSeconds(5);
+
+    private final NodeContext context;
+    private final MasterLinks links;
+    private final StoreComponent component;
+    private final MasterKeyOperations keys;
+    private final ResourceCache cache = new ResourceCache();
+    private final ClusterMetrics metrics;
+    private final ClusterTime time;
+    private final ConsoleCertificate certificate;
+    private final ReloadableCredentials server;
+    private final Optional<ReloadingTlsCertificate> bought;
+    private final IssuedCertificate issued;
+    private final AcmeChallengeListener answers;
+    private final ControlPlane control;
+    private final NodeRequestBroker broker;
+    private final GrpcAgentServer agents;
+    private final MasterApi api;
+    private final ProvisioningComponent provisioning;
+    private final KernelHostAddresses addresses;
+    private final ZoneServer zone;
+
+    /** Starts all components; closes the started ones if a later one fails. */
+    static MasterComponent start(NodeContext context, MasterLinks links, Path home) {
+        try (CloseStack stack = new CloseStack()) {
+            MasterComponent part = new MasterComponent(context, links, home, stack);
+            stack.keep();
+            return part;
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "master_start",
+                            "Expected to start a master, but: %s.".formatted(e.getMessage())));
+        }
+    }
+
+    private MasterComponent(NodeContext context, MasterLinks links, Path home, CloseStack stack)
+            throws IOException {
+        this.context = context;
+        this.links = links;
+        NodeFile node = context.node();
+        NodeKeyStore keyStore = context.store();
+        component = stack.add(new StoreComponent(context, links));
+        EtcdStore store = component.store();
+        time = new ClusterTime(context.clock());
+        keys =
+                new MasterKeyOperations(
+                        context,
+                        store,
+                        new NextKeys(commands(), store.quorum(), context.ids(), context.tasks()));
+        keys.chosen().refresh();
+        certificate = new ConsoleCertificate(context, store);
+        server = certificate.shown();
+        bought = ReloadingTlsCertificate.of(node, server);
+        issued = new IssuedCertificate(store, keys, server);
+        StoreReader reader = new StoreReader(store, cache, context.clock());
+        answers = stack.add(new AcmeChallengeListener(context, reader));
+        context.images().claim();
+        metrics = new ClusterMetrics();
+        provisioning =
+                new ProvisioningComponent(
+                        new PackageBuilder(home, context.directory().root().resolve("package")),
+                        context.clock());
+        addresses = new KernelHostAddresses(node.listen());
+        zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
+        new StoreInitializer(context, store).initializeOnce();
+        String token = new BearerTokens(context.ids()::secret).api();
+        broker = new NodeRequestBroker(this::ask, context.tasks(), context.ids());
+        control = stack.add(new ControlPlane(seat(token), StepScheduler.threads(context.clock())));
+        control.start();
+        var at = new InetSocketAddress(node.listen(), node.ports().agents());
+        agents =
+                stack.add(
+                        new GrpcAgentServer(
+                                at, agentsTls(), control, broker, multipathServer(), context.clock()));
+        // Written before the API starts, because the previous token is no longer valid.
+        new LocalAccess(context).write(token);
+        Optional<Path> socket = Optional.of(context.directory().apiSocket());
+        api = stack.add(new MasterApi(apiPorts(token), listen(), socket));
+        context.tasks().every(RENEWAL_LOOK, keyStore::renewOwn);
+        context.tasks().every(NAMES_LOOK, this::follow);
+        context.tasks().every(MembershipVerifier.LOOK, this::disconnectRemovedNodes);
+        context.tasks().every(NAMES_LOOK, zone::reconcile);
+        context.tasks().every(NAMES_LOOK, answers::reconcile);
+        context.tasks().every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
+        if (!AddressDetector.isLoopback(node.links().getFirst().address())) {
+            context.tasks().after(PACK_AFTER, provisioning::prepare);
+        }
+        bought.ifPresent(each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
+        follow();
+    }
+
+    private MasterContext seat(String token) {
+        EtcdStore store = component.store();
+        LocalApiClient own = new LocalApiClient(context, token);
+        var receiver = new ImageReceiver(broker, new JobCommandRunner(commands()), context.images().blobs());
+        return new MasterContext(
+                context.node().nodeId(),
+                new MasterContext.Storage(store, cache, store.quorum()),
+                new MasterContext.Timing(context.clock(), time),
+                context.ids(),
+                keys.secrets(),
+                metrics,
+                new JobRegistry(
+                        List.of(
+                                provisioning.job(store, new JoinStringIssuer(own)),
+                                new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),
+                                SwapJob.swap(swaps()),
+                                SwapJob.standIn(swaps()),
+                                new KeyRotation(rotations()),
+                                new AuthorityRotation(
+                                        rotations(),
+                                        new SuccessorCaFactory(
+                                                keys::authority,
+                                                keys,
+                                                time::now,
+                                                context.ids()::secret)),
+                                new PublicCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                                new DomainCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                                new SnapshotJob(receiver),
+                                new ImagePullJob(receiver, provisioning.vault()),
+                                new ServerSnapshotJob(
+                                        context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
+                                new RolloutJob(context.clock(), TaskRunner::pause),
+                                new ElasticWorkerJoinJob(
+                                        new JobCommandRunner(commands()),
+                                        this::line,
+                                        keys,
+                                        context.ids()::secret,
+                                        context.clock(),
+                                        TaskRunner::pause),
+                                new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
+                                new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
+                                new BackupSource(context, store, time::now).job(keys))),
+                context.tasks(),
+                addresses);
+    }
+
+    /** Returns the join command for an elastic worker. */
+    private String line(Resources resources, String id, JoinStringSpec string, String secret) {
+        JoinCommandFormatter formatter =
+                new JoinCommandFormatter(
+                        keys.chosen()::authorities, this::serverPin, context.node().nodeId());
+        return formatter.line(resources, formatter.text(resources, id, string, secret));
+    }
+
+    /** Only called once the API has started, so the control plane exists. */
+    private void ask(String node, Errand errand) {
+        control.ask(node, errand);
+    }
+
+    private SwapJob.Dependencies swaps() {
+        EtcdStore store = component.store();
+        return new SwapJob.Dependencies(
+                commands(), store.quorum(), metrics, context.clock(), TaskRunner::pause);
+    }
+
+    /** Creates the server that forwards multi-link connections to this node's ports. */
+    private MultipathServer multipathServer() {
+        NodeFile node = context.node();
+        return new MultipathServer(
+                Map.of(
+                        ForwardedService.AGENTS, node.localEndpoint(node.ports().agents()),
+                        ForwardedService.GROUP, node.localEndpoint(node.ports().raft()),
+                        ForwardedService.API, node.localEndpoint(node.ports().https())),
+                context.tasks(),
+                context.ids().id());
+    }
+
+    private RotationDependencies rotations() {
+        return new RotationDependencies(commands(), component.store().quorum(), context.clock(), TaskRunner::pause);
+    }
+
+    private CommandRunner commands() {
+        return new CommandRunner(component.store(), time::now, context.ids(), cache);
+    }
+
+    private SSLContext agentsTls() {
+        return TlsContexts.context(
+                new ReloadingKeyManager(context.store().member()),
+                new MemberTrustManager(
+                        keys.chosen()::everTrusted,
+                        component.members()::judgeAgent,
+                        ExpectedPeer.any(),
+                        TrustEvents.none(),
+                        context.clock()));
+    }
+
+    private EmbeddedHttpServer.Listen listen() {
+        ReloadingKeyManager shown = new ReloadingKeyManager(server, open());
+        MemberTrustManager trust =
+                new MemberTrustManager(
+                        context.store()::authorities,
+                        component.members(),
+                        ExpectedPeer.any(),
+                        TrustEvents.none(),
+                        context.clock());
+        return new EmbeddedHttpServer.Listen(
+                context.node().listen(),
+                context.node().ports().https(),
+                Optional.of(TlsContexts.context(shown, trust)),
+                HttpLimits.PUBLIC);
+    }
+
+    private ApiDependencies apiPorts(String token) {
+        EtcdStore store = component.store();
+        NodeFile node = context.node();
+        return new ApiDependencies(
+                node.nodeId(),
+                new ApiDependencies.Machine(
+                        context.clock(),
+                        time::now,
+                        context.ids(),
+                        context.tasks(),
+                        context.images().blobs()),
+                new ApiDependencies.State(store, cache, store.quorum(), metrics),
+                new ApiDependencies.Trust(
+                        keys,
+                        new PasswordHasher(context.ids()::secret),
+                        keys.chosen()::keys,
+                        keys.chosen()::authorities,
+                        this::masters,
+                        this::serverPin,
+                        new LocalRoot(
+                                token,
+                                node.name(),
+                                new InetSocketAddress(node.listen(), 0).getAddress())),
+                new ApiDependencies.External(
+                        provisioning,
+                        provisioning,
+                        new TlsProbe(),
+                        reader ->
+                                new HttpsMasterForwarder(
+                                        reader,
+                                        store.leadership(),
+                                        node.nodeId(),
+                                        (master, own) -> links.to(master, ForwardedService.API, own),
+                                        forwardTls(),
+                                        context.tasks()),
+                        _ -> SecretFile.delete(context.directory().adminPassword()),
+                        addresses,
+                        broker,
+                        zone::check));
+    }
+
+    private SSLContext forwardTls() {
+        return TlsContexts.context(
+                new ReloadingKeyManager(context.store().member()),
+                new MasterTrustManager(context.store()::authorities, component.members()::isMaster));
+    }
+
+    private byte[] masters(Resources resources) {
+        EtcdStore store = component.store();
+        var leader = store.leadership().leadershipState().leader();
+        var list = MasterListBuilder.signed(MasterListBuilder.of(resources, leader), keys::sign);
+        return MastersList.text(list).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the certificate for clients that do not request the cluster's internal one. */
+    private ReloadableCredentials open() {
+        return bought.map(ReloadingTlsCertificate::shown).orElse(issued.shown());
+    }
+
+    private String serverPin() {
+        byte[] key = open().current().certificate().getPublicKey().getEncoded();
+        return Base64.getEncoder().encodeToString(Sha256Digests.sha256(key));
+    }
+
+    private void follow() {
+        keys.chosen().refresh();
+        if (certificate.renewIfNeeded()) {
+            bought.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
+        }
+        issued.refresh();
+        context.store()
+                .consoleShows(
+                        Stream.of(server, open())
+                                .map(live -> live.current().certificate())
+                                .distinct()
+                                .toList());
+    }
+
+    private void disconnectRemovedNodes() {
+        agents.disconnectRemoved(component.members()::isGone);
+        api.disconnectNodes(component.members()::isGone);
+    }
+
+    @Override
+    public EtcdStore store() {
+        return component.store();
+    }
+
+    @Override
+    public void close() {
+        context.store().consoleShows(List.of());
+        context.images().release();
+        provisioning.stop();
+        SecretFile.delete(context.directory().local());
+        api.close();
+        answers.close();
+        zone.close();
+        agents.close();
+        control.close();
+        component.close();
+    }
+}

@@ -1,0 +1,147 @@
+package dev.covey.dist.node;
+
+import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.ImageFetcher;
+import dev.covey.dist.contact.ImageDownloader;
+import dev.covey.dist.contact.KnownMasters;
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores images on this node: all of them on a master, the needed ones on a worker. Safe from any
+ * thread.
+ */
+final class NodeImageStore implements ImageFetcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeImageStore.class);
+
+    /** A component that needs images. */
+    private enum User {
+        AGENT,
+        MASTER
+    }
+
+    private final BlobStore blobs;
+    private final ImageDownloader contents;
+    private final TaskRunner tasks;
+    private final Set<String> fetching = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final Map<User, Set<String>> needed = new ConcurrentHashMap<>();
+    private volatile boolean master;
+    private volatile Runnable settled = () -> {};
+
+    NodeImageStore(DataDirectory directory, InstantSource clock, TaskRunner tasks) {
+        this.blobs = new BlobStore(directory.images());
+        this.contents = new ImageDownloader(new KnownMasters(directory, clock), blobs);
+        this.tasks = tasks;
+    }
+
+    /** Returns the store of image files. */
+    BlobStore blobs() {
+        return blobs;
+    }
+
+    /** Sets the callback for when a download succeeds or fails. */
+    void onSettled(Runnable runnable) {
+        settled = runnable;
+    }
+
+    @Override
+    public Optional<Path> get(String digest, long bytes) throws ContainerException {
+        Optional<Path> here = blobs.find(digest);
+        if (here.isPresent()) {
+            return here;
+        }
+        String failure = failures.remove(digest);
+        if (failure != null) {
+            throw new ContainerException("Cannot download its image: " + failure + ".");
+        }
+        if (fetching.add(digest)) {
+            tasks.execute(() -> fetch(digest, bytes));
+        }
+        return Optional.empty();
+    }
+
+    private void fetch(String digest, long bytes) {
+        try {
+            contents.fetch(digest, bytes);
+        } catch (IOException e) {
+            failures.put(digest, String.valueOf(e.getMessage()));
+        } catch (ProblemException e) {
+            failures.put(digest, e.problem().message());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            fetching.remove(digest);
+            settled.run();
+        }
+    }
+
+    @Override
+    public void keepOnly(Set<String> digests) {
+        keep(User.AGENT, digests);
+    }
+
+    private void keep(User user, Set<String> digests) {
+        if (Set.copyOf(digests).equals(needed.put(user, Set.copyOf(digests)))) {
+            return;
+        }
+        if (master && !needed.containsKey(User.MASTER)) {
+            return; // this may be the only copy of an image in the database
+        }
+        Set<String> all = new HashSet<>();
+        needed.values().forEach(all::addAll);
+        try {
+            blobs.keepOnly(all);
+        } catch (IOException e) {
+            LOG.warn("cannot delete unused images: {}", e.getMessage());
+        }
+    }
+
+    /** Marks this node as a master, which deletes nothing until it has the list of images. */
+    void claim() {
+        master = true;
+    }
+
+    /**
+     * Downloads missing images to a master and deletes unused ones.
+     *
+     * @param resources a confirmed view; a stale one may omit images whose only copy is here
+     */
+    void follow(Resources resources) {
+        var all = resources.list(Type.IMAGE).stream().map(Resource::spec).toList();
+        keep(User.MASTER, all.stream().map(ImageSpec::digest).collect(Collectors.toSet()));
+        for (ImageSpec image : all) {
+            try {
+                if (image.whole()) {
+                    Optional<Path> _ = get(image.digest(), image.bytes());
+                }
+            } catch (ContainerException e) {
+                LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
+            }
+        }
+    }
+
+    /** Marks this node as no longer a master. */
+    void release() {
+        master = false;
+        needed.remove(User.MASTER);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.covey.dist.program;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds the directory that Covey is installed in. */
+public final class InstallDirectory {
+
+    private InstallDirectory() {}
+
+    /** The folder with {@code bin}, {@code lib} and {@code share}. */
+    public static Path find() {
+        return Optional.ofNullable(System.getProperty("covey.home"))
+                .map(Path::of)
+                .orElseGet(() -> Path.of("").toAbsolutePath());
+    }
+
+    /**
+     * Returns the etcd executable; tests without a launcher set the property {@code covey.etcd}.
+     */
+    public static Path etcd() {
+        return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));
+    }
+}

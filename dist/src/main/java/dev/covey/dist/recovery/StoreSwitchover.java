@@ -1,0 +1,102 @@
+package dev.covey.dist.recovery;
+
+import dev.covey.dist.directory.DataDirectory;
+import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.program.InstallDirectory;
+import dev.covey.kv.KeySpace;
+import dev.covey.master.recovery.NewEpoch;
+import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.store.OfflineStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+
+/**
+ * Replaces a master's database with the recovered one and keeps the old copy. The caller must hold
+ * the data directory's lock. Every node start calls {@link #finish()} to complete an interrupted
+ * switch.
+ */
+public record StoreSwitchover(DataDirectory directory) {
+
+    private Path fresh() {
+        return directory.root().resolve("store-recovering");
+    }
+
+    /** Exists once the new database is complete, and names where the old one goes. */
+    private Path marker() {
+        return directory.root().resolve("store-recovered");
+    }
+
+    /** Completes an interrupted switch, if any. */
+    public void finish() {
+        try {
+            if (Files.exists(marker())) {
+                exchange();
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Creates a single-master database from this replica and returns the old one's new path. */
+    public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
+        NodeFile node = plan.node();
+        try {
+            KeySpace state = epoch(recovery(plan, survivor, now), ids).after(survivor.keys());
+            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(fresh(), state, ids);
+            Path kept = directory.root().resolve("store-before-epoch-" + plan.next());
+            SecretFile.write(marker(), kept.getFileName() + "\n");
+            exchange();
+            return kept;
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private void exchange() throws IOException {
+        Path kept = directory.root().resolve(Files.readString(marker()).strip());
+        if (Files.exists(fresh())) {
+            if (Files.exists(directory.store())) {
+                Files.move(directory.store(), kept, StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(fresh(), directory.store(), StandardCopyOption.ATOMIC_MOVE);
+        }
+        SecretFile.delete(marker());
+    }
+
+    private static NewEpoch epoch(RecoveryRecord recovery, IdGenerator ids) {
+        String source = "what master '%s' had".formatted(recovery.name());
+        return new NewEpoch(recovery, "quorum.recover", "quorum_recovered", source, ids);
+    }
+
+    private static RecoveryRecord recovery(
+            RecoveryPlan plan, OfflineStore.Contents survivor, Instant now) {
+        NodeFile node = plan.node();
+
+        return new RecoveryRecord(
+                plan.next(),
+                now,
+                "root@" + node.name(),
+                node.nodeId(),
+                node.name(),
+                plan.others().stream()
+                        .map(other -> other.candidate())
+                        .map(lost -> new RecoveryRecord.Lost(lost.id(), lost.name()))
+                        .toList(),
+                new RecoveryRecord.LogPosition(survivor.committed(), survivor.keys().revision()));
+    }
+
+    private ProblemException unusable(IOException e) {
+        return new ProblemException(
+                new Problem.Failed(
+                        "store_unusable",
+                        "Expected to write to %s, but: %s. Check the disk, then start the node or try again."
+                                .formatted(directory.root(), e)));
+    }
+}
