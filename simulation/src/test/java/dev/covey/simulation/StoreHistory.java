@@ -3,8 +3,8 @@ package dev.covey.simulation;
 import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.simulation.chronicle.RowLines;
-import dev.covey.simulation.store.Group;
+import dev.covey.simulation.trace.RowLines;
+import dev.covey.simulation.store.SimulatedRaftGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ final class StoreHistory {
     }
 
     /** Begins after what is there. */
-    void follow(Group group) {
+    void follow(SimulatedRaftGroup group) {
         for (String member : group.members()) {
             MemoryStore store = group.cluster().store(member);
             highest = store.view().revision();
@@ -38,7 +38,7 @@ final class StoreHistory {
     }
 
     /** Follows one that has nothing yet, unless it is followed. */
-    void join(String member, Group group) {
+    void join(String member, SimulatedRaftGroup group) {
         if (!followed.contains(member)) {
             follow(member, group.cluster().store(member), 0);
         }

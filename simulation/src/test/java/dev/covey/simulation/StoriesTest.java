@@ -2,7 +2,7 @@ package dev.covey.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.simulation.story.Story;
+import dev.covey.simulation.story.StoryRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class StoriesTest {
 
     private static void tell(Path story) {
         assertThat(lines(story.resolve("README"))).as("what it shows").isNotEmpty();
-        List<String> log = Story.play(lines(story.resolve("script")));
+        List<String> log = StoryRunner.play(lines(story.resolve("script")));
         Path expected = story.resolve("log");
         if (System.getProperty("rewrite") != null) {
             write(expected, log);

@@ -6,8 +6,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
-import dev.covey.simulation.Simulation;
-import dev.covey.simulation.store.Flaw;
+import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.store.InjectedBug;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,12 +28,12 @@ final class RandomStory {
 
     private static final Duration CALM = Duration.ofSeconds(60);
 
-    private final Simulation simulation;
-    private final Dice dice;
-    private final Faults faults;
-    private final Wishes wishes;
-    private final Rivals rivals;
-    private final Always always;
+    private final ClusterSimulation simulation;
+    private final SeededRandom random;
+    private final RandomFaults faults;
+    private final RandomWorkload workload;
+    private final ConcurrentWriters writers;
+    private final SafetyInvariants invariants;
     private Duration now = Duration.ZERO;
 
     /**
@@ -44,11 +44,11 @@ final class RandomStory {
      */
     record Course(long seed, List<String> breaches, List<String> log) {}
 
-    private RandomStory(long seed, Flaw flaw) {
-        dice = new Dice(seed);
-        simulation = new Simulation(seed, List.of("n1", "n2", "n3"), WORKERS);
-        simulation.group().plant(flaw);
-        if (flaw == Flaw.TOO_EARLY) {
+    private RandomStory(long seed, InjectedBug bug) {
+        random = new SeededRandom(seed);
+        simulation = new ClusterSimulation(seed, List.of("n1", "n2", "n3"), WORKERS);
+        simulation.group().plant(bug);
+        if (bug == InjectedBug.TOO_EARLY) {
             simulation.machines().forEach(machine -> machine.dock().delay(EARLY));
         }
         simulation.instance("db", InstanceClass.SINGLETON);
@@ -64,12 +64,12 @@ final class RandomStory {
                 .create("in3", inbound("w1", "", 444))
                 .user("anna", 1)
                 .user("ben", 2, "west")
-                .user(Rivals.USER, 3)
+                .user(ConcurrentWriters.USER, 3)
                 .commit(simulation.draft().put("x/number/user", Json.utf8("3")));
-        faults = new Faults(simulation, dice);
-        wishes = new Wishes(simulation, dice);
-        rivals = new Rivals(wishes, dice);
-        always = new Always(simulation, wishes, rivals);
+        faults = new RandomFaults(simulation, random);
+        workload = new RandomWorkload(simulation, random);
+        writers = new ConcurrentWriters(workload, random);
+        invariants = new SafetyInvariants(simulation, workload, writers);
     }
 
     private static InboundSpec inbound(String worker, String route, int port) {
@@ -87,8 +87,8 @@ final class RandomStory {
     }
 
     /** Plays the story of a seed to its end, or to where something does not hold. */
-    static Course play(long seed, Flaw flaw) {
-        RandomStory story = new RandomStory(seed, flaw);
+    static Course play(long seed, InjectedBug bug) {
+        RandomStory story = new RandomStory(seed, bug);
         List<String> breaches = story.run();
         return new Course(seed, breaches, story.simulation.chronicle().lines());
     }
@@ -100,7 +100,7 @@ final class RandomStory {
             broken = storm();
             if (broken.isEmpty()) {
                 faults.mendAll();
-                faults.isolate(dice.of(WORKERS));
+                faults.isolate(random.of(WORKERS));
                 broken = pass(LULL);
             }
             if (broken.isEmpty()) {
@@ -108,7 +108,7 @@ final class RandomStory {
                 broken = pass(CALM);
             }
             if (broken.isEmpty()) {
-                broken = Calm.breaches(simulation);
+                broken = ConvergenceChecks.breaches(simulation);
             }
         }
         return broken;
@@ -116,19 +116,19 @@ final class RandomStory {
 
     private List<String> storm() {
         for (int i = 0; i < STEPS; i++) {
-            int what = dice.below(100);
+            int what = random.below(100);
             if (what < 25) {
                 faults.strike();
             } else if (what < 40) {
                 faults.mend();
             } else if (what < 60) {
-                wishes.wish();
+                workload.wish();
             } else if (what < 75) {
-                rivals.clash();
+                writers.clash();
             } else {
                 traffic();
             }
-            List<String> broken = pass(dice.millis(1, 800));
+            List<String> broken = pass(random.millis(1, 800));
             if (!broken.isEmpty()) {
                 return broken;
             }
@@ -139,13 +139,13 @@ final class RandomStory {
     private List<String> pass(Duration time) {
         now = now.plus(time);
         simulation.runUntil(now);
-        return always.breaches();
+        return invariants.breaches();
     }
 
     /** Somebody moves some bytes, where that somebody is let in. */
     private void traffic() {
         List<Long> numbers =
-                Always.newest(simulation).list(Type.USER).stream()
+                SafetyInvariants.newest(simulation).list(Type.USER).stream()
                         .map(Resource::spec)
                         .map(spec -> spec.number())
                         .sorted()
@@ -153,9 +153,9 @@ final class RandomStory {
         if (!numbers.isEmpty()) {
             var _ =
                     simulation
-                            .machine(dice.of(WORKERS))
+                            .machine(random.of(WORKERS))
                             .core()
-                            .carry(dice.of(numbers), 1 + dice.below(900));
+                            .carry(random.of(numbers), 1 + random.below(900));
         }
     }
 }

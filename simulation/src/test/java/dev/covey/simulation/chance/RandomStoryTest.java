@@ -2,7 +2,7 @@ package dev.covey.simulation.chance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.simulation.store.Flaw;
+import dev.covey.simulation.store.InjectedBug;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class RandomStoryTest {
 
     @Test
     void theSameSeedTellsTheSameStory() {
-        assertThat(RandomStory.play(7, Flaw.NONE)).isEqualTo(RandomStory.play(7, Flaw.NONE));
+        assertThat(RandomStory.play(7, InjectedBug.NONE)).isEqualTo(RandomStory.play(7, InjectedBug.NONE));
     }
 
     /**
@@ -82,23 +82,23 @@ final class RandomStoryTest {
         }
 
         static String story() {
-            return RandomStory.play(7, Flaw.NONE).toString().replace(", ", "\n");
+            return RandomStory.play(7, InjectedBug.NONE).toString().replace(", ", "\n");
         }
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aPlantedFlawIsFound(Flaw flaw) {
+    void aPlantedFlawIsFound(InjectedBug bug) {
         Optional<RandomStory.Course> found =
                 LongStream.rangeClosed(1, TO_FIND_A_FLAW)
-                        .mapToObj(seed -> RandomStory.play(seed, flaw))
+                        .mapToObj(seed -> RandomStory.play(seed, bug))
                         .filter(course -> !course.breaches().isEmpty())
                         .findFirst();
-        assertThat(found).as("a story that shows %s", flaw).isPresent();
+        assertThat(found).as("a story that shows %s", bug).isPresent();
     }
 
     private static void holds(long seed) {
-        RandomStory.Course course = RandomStory.play(seed, Flaw.NONE);
+        RandomStory.Course course = RandomStory.play(seed, InjectedBug.NONE);
         List<String> log = course.log();
         assertThat(course.breaches())
                 .as(

@@ -12,8 +12,8 @@ import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.simulation.chronicle.Chronicle;
-import dev.covey.simulation.time.NodeProcess;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.time.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +33,14 @@ public final class MasterStore implements Store, StoreLeadership {
     private static final Duration HOP = Duration.ofMillis(1);
 
     /** After which a write that is not answered has an unknown outcome. */
-    private static final Duration LONGEST_WRITE = Duration.ofSeconds(5);
+    private static final Duration MAX_WRITE = Duration.ofSeconds(5);
 
     private final String member;
     private final MemoryStore inner;
-    private final Flaw flaw;
-    private final NodeProcess process;
-    private final Chronicle chronicle;
-    private final Reigns reigns;
+    private final InjectedBug bug;
+    private final SimulatedProcess process;
+    private final SimulationTrace trace;
+    private final EpochWriterChecker checker;
     private final List<SlowWatch> watches = new ArrayList<>();
     private final List<Consumer<LeadershipState>> listeners = new ArrayList<>();
     private int opened;
@@ -50,13 +50,13 @@ public final class MasterStore implements Store, StoreLeadership {
 
     /** The door of a member for a process that has just begun. */
     public MasterStore(
-            String member, Group group, NodeProcess process, Chronicle chronicle, Reigns reigns) {
+            String member, SimulatedRaftGroup group, SimulatedProcess process, SimulationTrace trace, EpochWriterChecker checker) {
         this.member = member;
         this.inner = group.cluster().store(member);
-        this.flaw = group.flaw();
+        this.bug = group.flaw();
         this.process = process;
-        this.chronicle = chronicle;
-        this.reigns = reigns;
+        this.trace = trace;
+        this.checker = checker;
     }
 
     /** From now on the process is not told who leads; when it asks, it hears the truth. */
@@ -110,10 +110,10 @@ public final class MasterStore implements Store, StoreLeadership {
         process.later(
                 HOP,
                 () ->
-                        inner.commit(flaw.on(request))
+                        inner.commit(bug.on(request))
                                 .thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
         process.later(
-                LONGEST_WRITE,
+                MAX_WRITE,
                 () ->
                         answer.complete(
                                 new CommitOutcome.Unknown(Optional.ofNullable(request.requestId()))));
@@ -128,7 +128,7 @@ public final class MasterStore implements Store, StoreLeadership {
         switch (outcome) {
             case CommitOutcome.Done done -> {
                 if (request.epoch() != null) {
-                    reigns.wrote(this, request.epoch(), done.revision());
+                    checker.wrote(this, request.epoch(), done.revision());
                 }
             }
             case CommitOutcome.Refused(StoreRefusal.Conflict _) -> {}
@@ -148,7 +148,7 @@ public final class MasterStore implements Store, StoreLeadership {
     }
 
     private void say(StoreTransaction request, String what) {
-        chronicle.say(
+        trace.say(
                 "master " + member,
                 "the write of %s (%s) %s".formatted(request.actor(), request.reason(), what));
     }

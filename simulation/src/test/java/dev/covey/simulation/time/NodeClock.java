@@ -10,9 +10,9 @@ public final class NodeClock implements Clock {
     /** The time of day at which every simulation begins. */
     public static final Instant BEGINNING = Instant.parse("2030-01-01T00:00:00Z");
 
-    private static final long MOST_AGE = Duration.ofDays(30).toNanos();
+    private static final long MAX_AGE = Duration.ofDays(30).toNanos();
 
-    private final Agenda agenda;
+    private final VirtualTimeScheduler scheduler;
     private final long age;
     private Duration step = Duration.ZERO;
     private double rate = 1;
@@ -20,19 +20,19 @@ public final class NodeClock implements Clock {
     private long since;
 
     /** The clocks of a machine that was switched on some time before the beginning. */
-    public NodeClock(Agenda agenda, String machine) {
-        this.agenda = agenda;
-        this.age = Math.floorMod(machine.hashCode() * 1_000_003L, MOST_AGE);
+    public NodeClock(VirtualTimeScheduler scheduler, String machine) {
+        this.scheduler = scheduler;
+        this.age = Math.floorMod(machine.hashCode() * 1_000_003L, MAX_AGE);
     }
 
     @Override
     public long nanos() {
-        return base + scaled(agenda.now() - since) + age;
+        return base + scaled(scheduler.now() - since) + age;
     }
 
     @Override
     public Instant instant() {
-        return BEGINNING.plusNanos(agenda.now()).plus(step);
+        return BEGINNING.plusNanos(scheduler.now()).plus(step);
     }
 
     private long scaled(long time) {
@@ -41,8 +41,8 @@ public final class NodeClock implements Clock {
 
     /** Has the other clock run faster, or slower, than true time from now on. */
     public void run(double newRate) {
-        base += scaled(agenda.now() - since);
-        since = agenda.now();
+        base += scaled(scheduler.now() - since);
+        since = scheduler.now();
         rate = newRate;
     }
 

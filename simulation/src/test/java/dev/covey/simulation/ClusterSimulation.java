@@ -1,0 +1,284 @@
+package dev.covey.simulation;
+
+import dev.covey.master.dispatch.MasterListBuilder;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.NodeRole;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.Type;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.memory.MemoryStore;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.trace.TraceNames;
+import dev.covey.simulation.trace.RowLines;
+import dev.covey.simulation.client.SimulatedClient;
+import dev.covey.simulation.client.ScriptCommandParser;
+import dev.covey.simulation.client.ScriptLine;
+import dev.covey.simulation.logging.LoggedErrors;
+import dev.covey.simulation.master.SimulatedJobs;
+import dev.covey.simulation.network.SimulatedNetwork;
+import dev.covey.simulation.store.SimulatedRaftGroup;
+import dev.covey.simulation.store.EpochWriterChecker;
+import dev.covey.simulation.time.VirtualTimeScheduler;
+import dev.covey.simulation.worker.SingletonOverlapDetector;
+import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.simulation.worker.AvailabilityTracker;
+import dev.covey.wire.MastersList;
+import dev.covey.wire.v1.Masters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A cluster of masters and workers in one thread under virtual time. The same seed and the same
+ * calls give the same course. For one thread.
+ */
+public final class ClusterSimulation {
+
+    private final SimulatedWorld world;
+    private final StoreHistory history;
+    private final RowLines lines;
+    private final List<Throwable> faults = new ArrayList<>();
+    private final List<String> masters;
+    private final SimulatedJobs jobs;
+    private final ScriptCommandParser parser;
+    private final SimulatedRecovery recovery;
+    private final SimulatedClient client;
+
+    /** Machines whose nodes are in the store, the first of them leading; nothing runs yet. */
+    public ClusterSimulation(long seed, List<String> masters, List<String> workers) {
+        this.masters = List.copyOf(masters);
+        List<String> _ = LoggedErrors.take();
+        VirtualTimeScheduler scheduler = new VirtualTimeScheduler();
+        SimulatedNetwork network = new SimulatedNetwork(scheduler);
+        SimulationTrace trace = new SimulationTrace(scheduler);
+        TraceNames names = new TraceNames();
+        this.jobs = new SimulatedJobs(trace, names);
+        Map<String, SimulatedMachine> machines = new TreeMap<>();
+        EpochWriterChecker checker = new EpochWriterChecker();
+        SimulatedRaftGroup group =
+                new SimulatedRaftGroup(
+                        new SimulatedRaftGroup.Surroundings(scheduler, network, trace, checker),
+                        masters,
+                        name -> machines.containsKey(name) && machines.get(name).runs());
+        this.world =
+                new SimulatedWorld(
+                        seed,
+                        scheduler,
+                        network,
+                        trace,
+                        names,
+                        group,
+                        checker,
+                        new SingletonOverlapDetector(),
+                        new AvailabilityTracker(),
+                        jobs.jobs(),
+                        machines,
+                        new ArrayList<>(),
+                        faults::add);
+        masters.forEach(name -> add(name, NodeRole.MASTER));
+        workers.forEach(name -> add(name, NodeRole.WORKER));
+        this.lines = new RowLines(trace, names);
+        this.history = new StoreHistory(lines);
+        group.lead(masters.getFirst());
+        this.parser = new ScriptCommandParser(new SeededIdGenerator(seed));
+        this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
+        this.client =
+                new SimulatedClient(
+                        new SimulatedClient.Surroundings(
+                                network,
+                                trace,
+                                names,
+                                name -> world.machine(name).flatMap(SimulatedMachine::office),
+                                faults::add));
+        seed().cluster("covey");
+        machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
+    }
+
+    private void add(String name, NodeRole role) {
+        world.machines().put(name, new SimulatedMachine(world, name, Set.of(role)));
+    }
+
+    /** Adds a machine that is no node yet. */
+    public void addBlank(String name) {
+        parser.allowJoining(seed());
+        add(name, NodeRole.WORKER);
+    }
+
+    /** Adds a machine that is no node yet and will be a master. */
+    public void addBlankMaster(String name) {
+        parser.allowJoining(seed());
+        add(name, NodeRole.MASTER);
+        seat(name);
+    }
+
+    /** Adds a machine that is no node yet and will be a witness. */
+    public void addBlankWitness(String name) {
+        parser.allowJoining(seed());
+        add(name, NodeRole.WITNESS);
+        world.group().prepareWitness(name);
+        history.join(name, world.group());
+    }
+
+    /** A node may become a member of the masters' group. */
+    public void seat(String name) {
+        world.group().prepare(name);
+        history.join(name, world.group());
+    }
+
+    /** Writes what is there before anything runs. */
+    public ResourceSeeder seed() {
+        return new ResourceSeeder(store());
+    }
+
+    /** Writes an image before anything runs; the first one brings a flavor. */
+    public void image(String name) {
+        seed().create(name, new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+        if (new Resources(store().view()).get(Type.FLAVOR, "small").isEmpty()) {
+            seed().create("small", new FlavorSpec(1000, 1L << 30, 0));
+        }
+    }
+
+    /** Writes an instance before anything runs. */
+    public void instance(String name, InstanceClass kind) {
+        if (new Resources(store().view()).get(Type.IMAGE, "web").isEmpty()) {
+            image("web");
+        }
+        seed().create(
+                        name,
+                        new ContainerSpec(
+                                "web",
+                                "small",
+                                true,
+                                List.of(),
+                                Map.of(),
+                                List.of(),
+                                InstanceSpec.Placement.NONE,
+                                kind,
+                                LaunchSettings.NONE));
+    }
+
+    /** A draft of plain rows for {@link ResourceSeeder#commit}. */
+    public TransactionBuilder draft() {
+        return new TransactionBuilder(store().view());
+    }
+
+    private MemoryStore store() {
+        return world.group().cluster().store(masters.getFirst());
+    }
+
+    /** Starts every machine's process. */
+    public void start() {
+        store().view().list("").forEach(lines::learn);
+        history.follow(world.group());
+        for (SimulatedMachine machine : machines()) {
+            if (new Resources(store().view()).get(Type.NODE, machine.name()).isPresent()) {
+                startNode(machine.name());
+            }
+        }
+        world.group().begin();
+    }
+
+    /** Starts the process of a machine that has just become a node. */
+    public void startNode(String name) {
+        Resources resources = new Resources(store().view());
+        Optional<String> active = world.group().leader();
+        Masters list = MasterListBuilder.signed(MasterListBuilder.of(resources, active), SimulatedCertificates::sign);
+        machine(name).disk().shelf("masters").write(MastersList.text(list));
+        machine(name).start();
+    }
+
+    /** Lets time pass up to a moment since the beginning. */
+    public void runUntil(Duration moment) {
+        world.scheduler().runUntil(moment.toNanos());
+    }
+
+    /** All machines by name. */
+    public Collection<SimulatedMachine> machines() {
+        return world.machines().values();
+    }
+
+    /** The machine with a name. */
+    public SimulatedMachine machine(String name) {
+        return world.machine(name)
+                .orElseThrow(() -> new IllegalArgumentException("no machine '" + name + "'"));
+    }
+
+    /** The network. */
+    public SimulatedNetwork network() {
+        return world.network();
+    }
+
+    /** The group of masters. */
+    public SimulatedRaftGroup group() {
+        return world.group();
+    }
+
+    /** What happened. */
+    public SimulationTrace chronicle() {
+        return world.trace();
+    }
+
+    /** What people call things. */
+    public TraceNames names() {
+        return world.names();
+    }
+
+    /** How many instances clients find. */
+    public AvailabilityTracker turnout() {
+        return world.tracker();
+    }
+
+    /** The jobs that operations can have done. */
+    public SimulatedJobs chores() {
+        return jobs;
+    }
+
+    /** Asks for something; the words are those of {@link ScriptCommandParser}. */
+    public void ask(String id, String via, ScriptLine line, Consumer<SimulatedClient.Result> then) {
+        client.ask(
+                new SimulatedClient.Request(id, via, line.line(), parser.of(line)),
+                result -> {
+                    if (result instanceof SimulatedClient.Result.Made(var commandResult)) {
+                        parser.done(line, commandResult);
+                    }
+                    then.accept(result);
+                });
+    }
+
+    /** What is done when masters are lost for good. */
+    public SimulatedRecovery rescue() {
+        return recovery;
+    }
+
+    /** What was logged as errors. */
+    public List<String> errors() {
+        return LoggedErrors.take();
+    }
+
+    /** What must never happen, and did. */
+    public List<String> breaches() {
+        List<String> all = new ArrayList<>(history.breaches());
+        all.addAll(world.checker().breaches());
+        all.addAll(world.detector().breaches());
+        faults.forEach(fault -> all.add("a step failed: " + fault + because(fault)));
+        return all;
+    }
+
+    private static String because(Throwable fault) {
+        Throwable cause = fault.getCause();
+        return cause == null ? "" : " because of " + cause + because(cause);
+    }
+}

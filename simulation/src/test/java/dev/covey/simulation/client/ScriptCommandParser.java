@@ -1,0 +1,210 @@
+package dev.covey.simulation.client;
+
+import dev.covey.master.command.Command;
+import dev.covey.master.command.CommandResult;
+import dev.covey.master.command.LabelPatch;
+import dev.covey.master.command.StoreSealer;
+import dev.covey.master.command.fleet.AddMaster;
+import dev.covey.master.command.fleet.ChangeCluster;
+import dev.covey.master.command.fleet.ChangeNode;
+import dev.covey.master.command.fleet.DeleteNode;
+import dev.covey.master.command.fleet.NodeInput;
+import dev.covey.master.command.fleet.RemoveMaster;
+import dev.covey.master.command.instances.ChangeElasticCluster;
+import dev.covey.master.command.instances.CreateElasticCluster;
+import dev.covey.master.command.instances.ElasticSecrets;
+import dev.covey.master.command.vpn.ChangeInbound;
+import dev.covey.master.command.vpn.ChangeUser;
+import dev.covey.master.command.vpn.CreateInbound;
+import dev.covey.master.command.vpn.CreateRoute;
+import dev.covey.master.command.vpn.CreateUser;
+import dev.covey.master.command.vpn.DeleteInbound;
+import dev.covey.master.command.vpn.DeleteRoute;
+import dev.covey.master.command.vpn.DeleteUser;
+import dev.covey.master.command.vpn.InboundInput;
+import dev.covey.master.command.vpn.ResetUsage;
+import dev.covey.master.command.vpn.UserInput;
+import dev.covey.master.command.work.CancelOperation;
+import dev.covey.master.command.work.RetryOperation;
+import dev.covey.master.command.work.StartOperation;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.RouteSpec;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.json.Json;
+import dev.covey.pki.keys.RealityKeys;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.simulation.time.NodeClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Makes commands of words, such as {@code user create anna limit 1000}. For one thread. */
+public final class ScriptCommandParser {
+
+    private static final StoreSealer SEALS =
+            new StoreSealer() {
+                @Override
+                public SealedSecret seal(String row, String secret) {
+                    return ResourceSeeder.sealed(secret);
+                }
+
+                @Override
+                public String open(String row, SealedSecret sealed) {
+                    return ResourceSeeder.open(sealed);
+                }
+            };
+
+    private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
+
+    private final IdGenerator ids;
+    private final SimulatedJoins joins;
+
+    /** Takes chance from a source, for keys and the secret of joiners. */
+    public ScriptCommandParser(IdGenerator ids) {
+        this.ids = ids;
+        this.joins = new SimulatedJoins(ids);
+    }
+
+    /** Writes the join string with which machines come in. */
+    public void allowJoining(ResourceSeeder seed) {
+        joins.allow(seed);
+    }
+
+    /** Keeps what was shown once to who gave an order. */
+    public void done(ScriptLine line, CommandResult result) {
+        if (line.line().startsWith("join-string create")) {
+            joins.made(line.at(2), result);
+        }
+    }
+
+    /** The command that the words ask for. */
+    public Command of(ScriptLine line) {
+        String name = line.at(2);
+        return switch (line.at(0) + " " + line.at(1)) {
+            case "user create" -> new CreateUser(user(line, Optional.of(name)), SEALS);
+            case "user update" ->
+                    new ChangeUser(name, OptionalLong.empty(), user(line, Optional.empty()));
+            case "user delete" -> new DeleteUser(name, OptionalLong.empty());
+            case "user reset" -> new ResetUsage(name);
+            case "route create" -> new CreateRoute(name, RouteSpec.Algorithm.LEAST_LOADED);
+            case "route delete" -> new DeleteRoute(name, OptionalLong.empty());
+            case "inbound create" ->
+                    new CreateInbound(
+                            line.after("on").orElseThrow(),
+                            inbound(line, Optional.of(name), Optional.of("www.example.com")),
+                            RealityKeys.generate(ids::secret),
+                            SEALS);
+            case "inbound update" ->
+                    new ChangeInbound(
+                            name,
+                            OptionalLong.empty(),
+                            inbound(line, Optional.empty(), Optional.empty()));
+            case "inbound delete" -> new DeleteInbound(name, OptionalLong.empty());
+            case "join-string create" -> SimulatedJoins.create(line);
+            case "node join" -> joins.join(line);
+            case "node ask" -> joins.ask(line);
+            case "node approve" -> joins.approve(line);
+            case "cluster create" -> elastic(line);
+            case "cluster rollout" -> rollout(line);
+            case "cluster rename" -> rename(name, line.at(3));
+            case "master add" -> new AddMaster(name, "");
+            case "master remove" -> new RemoveMaster(name, "");
+            case "node readdress" -> readdress(name, line.after("to").orElseThrow());
+            case "node drain" -> availability(name, NodeSpec.Availability.DRAINED);
+            case "node resume" -> availability(name, NodeSpec.Availability.ACTIVE);
+            case "node remove" -> new DeleteNode(name, OptionalLong.empty());
+            case "operation start" ->
+                    new StartOperation(
+                            name, line.after("type").orElse("chore"), line.line(), Map.of());
+            case "operation retry" -> new RetryOperation(name);
+            case "operation cancel" -> new CancelOperation(name);
+            default -> throw new IllegalArgumentException("no such order: " + line.line());
+        };
+    }
+
+    private static Command availability(String node, NodeSpec.Availability availability) {
+        return new ChangeNode(node, OptionalLong.empty(), NodeInput.of(availability));
+    }
+
+    private static Command readdress(String node, String host) {
+        return new ChangeNode(
+                node,
+                OptionalLong.empty(),
+                new NodeInput(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(List.of(new NodeLink(0, host, 0))),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        LabelPatch.UNCHANGED));
+    }
+
+    /** As many instances as it says behind a port; it is found by its name, which is its id. */
+    private Command elastic(ScriptLine line) {
+        long size = Long.parseLong(line.after("size").orElseThrow());
+        ObjectNode form =
+                Json.object()
+                        .put("image", line.after("image").orElseThrow())
+                        .put("flavor", "small")
+                        .put("port", Integer.parseInt(line.after("port").orElseThrow()))
+                        .put("minSize", size)
+                        .put("maxSize", size);
+        String name = line.at(2);
+        return new CreateElasticCluster(name, ids.id(), name, form, NO_SECRETS, SEALS);
+    }
+
+    private Command rollout(ScriptLine line) {
+        ObjectNode form = Json.object().put("image", line.after("image").orElseThrow());
+        form.putObject("rollout").put("mode", "rolling");
+        return new ChangeElasticCluster(
+                line.at(2),
+                OptionalLong.empty(),
+                ids.id(),
+                Optional.empty(),
+                form,
+                NO_SECRETS,
+                LabelPatch.UNCHANGED,
+                SEALS);
+    }
+
+    private static Command rename(String cluster, String name) {
+        return new ChangeCluster(
+                cluster,
+                OptionalLong.empty(),
+                Optional.of(name),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                LabelPatch.UNCHANGED);
+    }
+
+    private static UserInput user(ScriptLine line, Optional<String> name) {
+        return new UserInput(
+                name,
+                line.after("enabled").map(Boolean::parseBoolean),
+                line.after("limit").map(Long::parseLong),
+                line.after("expires").map(ScriptLine::duration).map(NodeClock.BEGINNING::plus),
+                line.has("for-ever"),
+                line.after("route").map(List::of),
+                Optional.empty(),
+                LabelPatch.UNCHANGED);
+    }
+
+    private static InboundInput inbound(
+            ScriptLine line, Optional<String> name, Optional<String> masquerade) {
+        return new InboundInput(
+                name,
+                line.after("port").map(Integer::parseInt),
+                masquerade,
+                line.has("routeless") ? Optional.of("") : line.after("route"),
+                Optional.empty(),
+                Optional.empty(),
+                LabelPatch.UNCHANGED);
+    }
+}

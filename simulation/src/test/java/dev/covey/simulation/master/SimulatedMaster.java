@@ -1,0 +1,113 @@
+package dev.covey.simulation.master;
+
+import dev.covey.master.api.http.RequestBodySource;
+import dev.covey.master.api.http.RequestMethod;
+import dev.covey.master.api.http.RequestPeer;
+import dev.covey.master.api.http.ApiRequest;
+import dev.covey.master.api.http.RequestTarget;
+import dev.covey.master.api.read.StoreReader;
+import dev.covey.master.api.read.ReadResult;
+import dev.covey.master.command.CommandRunner;
+import dev.covey.master.control.operations.JobRegistry;
+import dev.covey.master.reign.ControlPlane;
+import dev.covey.master.reign.MasterContext;
+import dev.covey.master.telemetry.ClusterMetrics;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.simulation.store.SimulatedQuorum;
+import dev.covey.simulation.store.MasterStore;
+import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.simulation.worker.SimulatedHardware;
+import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.wire.server.AgentStreamAcceptor;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A master's store and management. For one thread. */
+public final class SimulatedMaster {
+
+    /** How long a job's thread takes to start. */
+    private static final Duration SPAWN = Duration.ofMillis(10);
+
+    private final MasterStore store;
+    private final ClusterTime time;
+    private final ControlPlane plane;
+    private final CommandRunner commands;
+    private final StoreReader reader;
+
+    /** Starts the management on a store. */
+    public SimulatedMaster(
+            SimulatedHardware body, MasterStore store, SimulatedQuorum group, JobRegistry jobs, SimulatedProcess process) {
+        this.store = store;
+        this.time = new ClusterTime(body.clock());
+        ResourceCache cache = new ResourceCache();
+        this.commands = new CommandRunner(store, time::now, body.ids(), cache);
+        this.reader = new StoreReader(store, cache, body.clock());
+        this.plane =
+                new ControlPlane(
+                                new MasterContext(
+                                        body.machine(),
+                                        new MasterContext.Storage(store, cache, group),
+                                        new MasterContext.Timing(body.clock(), time),
+                                        body.ids(),
+                                        secrets(),
+                                        new ClusterMetrics(),
+                                        jobs,
+                                        job ->
+                                                process.later(
+                                                        SPAWN, () -> store.withoutWaiting(job))),
+                                process)
+                        .start();
+    }
+
+    private MasterContext.Secrets secrets() {
+        return new MasterContext.Secrets(
+                (row, secret) -> ResourceSeeder.open(secret),
+                (node, request, keys) -> CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
+                SimulatedCertificates::sign);
+    }
+
+    /** Where agents come in. */
+    public AgentStreamAcceptor reception() {
+        return plane;
+    }
+
+    /** Its store. */
+    public MasterStore store() {
+        return store;
+    }
+
+    /** What people ask for, done by the active master. */
+    public CommandRunner commands() {
+        return commands;
+    }
+
+    /** What the API would answer a reader from: up to date, or marked with its age. */
+    public ReadResult read() {
+        ApiRequest request =
+                new ApiRequest(
+                        RequestMethod.GET,
+                        RequestTarget.parse("/", ""),
+                        _ -> Optional.empty(),
+                        RequestBodySource.NONE,
+                        new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
+        List<ReadResult> readings = new ArrayList<>();
+        store.withoutWaiting(() -> readings.add(reader.reading(request)));
+        return readings.getFirst();
+    }
+
+    /** Cluster time as it knows it. */
+    public ClusterTime time() {
+        return time;
+    }
+
+    /** Its management. */
+    public ControlPlane plane() {
+        return plane;
+    }
+}

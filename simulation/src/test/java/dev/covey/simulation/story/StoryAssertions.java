@@ -1,0 +1,123 @@
+package dev.covey.simulation.story;
+
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.trace.RecordFormatter;
+import dev.covey.simulation.client.ScriptLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What must be so at a moment of a story: a log that is written again must not hide that it no
+ * longer is. For one thread.
+ *
+ * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes},
+ * {@code users}, {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate
+ * MACHINE}, {@code answer ID}, {@code lost}, {@code led PORT}, which is how many instances its
+ * clients find, and {@code fewest PORT}, the fewest since the same was asked before.
+ */
+final class StoryAssertions {
+
+    private static final Pattern LOST = Pattern.compile(" node (\\S+): .*→ Lost");
+    private static final Map<String, Type<?, ?>> TYPES =
+            Map.of(
+                    "cluster", Type.CLUSTER,
+                    "node", Type.NODE,
+                    "inbound", Type.INBOUND,
+                    "user", Type.USER);
+
+    private final ClusterSimulation simulation;
+    private final StoryRequests requests;
+    private final List<String> breaches = new ArrayList<>();
+
+    StoryAssertions(ClusterSimulation simulation, StoryRequests requests) {
+        this.simulation = simulation;
+        this.requests = requests;
+    }
+
+    /** Looks whether a line is true; false if its verb is another. */
+    boolean done(ScriptLine line) {
+        if (!line.verb().equals("expect")) {
+            return false;
+        }
+        int is = line.all().indexOf("is");
+        ScriptLine question = ScriptLine.of(String.join(" ", line.all().subList(1, is)));
+        String expected = line.rest(is + 1).line();
+        String found = answer(question);
+        if (!found.equalsIgnoreCase(expected)) {
+            breaches.add("%s, but it is %s".formatted(line.line(), found));
+        }
+        return true;
+    }
+
+    /** What was not so. */
+    List<String> breaches() {
+        return List.copyOf(breaches);
+    }
+
+    private String answer(ScriptLine question) {
+        return switch (question.verb()) {
+            case "nodes" -> all(resources().list(Type.NODE).stream().map(Resource::name));
+            case "users" -> all(resources().list(Type.USER).stream().map(Resource::name));
+            case "voters" -> all(simulation.group().voters().stream());
+            case "served" -> served(question.at(2));
+            case "watched" -> all(requests.watched().stream());
+            case "certificate" -> certificate(question.at(1));
+            case "answer" -> requests.answer(question.at(1));
+            case "lost" -> lost();
+            case "led" -> "" + simulation.turnout().now((int) question.number(1));
+            case "fewest" -> "" + simulation.turnout().fewest((int) question.number(1));
+            default -> field(question);
+        };
+    }
+
+    private static String all(Stream<String> names) {
+        String all = names.sorted().collect(Collectors.joining(" "));
+        return all.isEmpty() ? "nobody" : all;
+    }
+
+    private Resources resources() {
+        String leader = simulation.group().leader().orElseThrow();
+        return new Resources(simulation.group().cluster().store(leader).view());
+    }
+
+    private String served(String machine) {
+        return all(
+                simulation.machine(machine).core().admitted().values().stream()
+                        .flatMap(users -> users.stream())
+                        .distinct()
+                        .map(simulation.names()::user));
+    }
+
+    private String certificate(String machine) {
+        return simulation.machine(machine).certified().isPositive() ? "valid" : "expired";
+    }
+
+    /** Which nodes were ever taken for Lost. */
+    private String lost() {
+        return all(
+                simulation.chronicle().lines().stream()
+                        .map(LOST::matcher)
+                        .filter(Matcher::find)
+                        .map(line -> line.group(1))
+                        .distinct());
+    }
+
+    /** What a status says under a name, or else the specification. */
+    private String field(ScriptLine question) {
+        Type<?, ?> type = Objects.requireNonNull(TYPES.get(question.verb()), question.verb());
+        Resource<?, ?> resource = resources().find(type, question.at(1));
+        return resource.status()
+                .flatMap(status -> RecordFormatter.read((Record) status, question.at(2)))
+                .or(() -> RecordFormatter.read((Record) resource.spec(), question.at(2)))
+                .orElse("unknown");
+    }
+}

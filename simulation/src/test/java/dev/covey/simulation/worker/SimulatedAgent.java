@@ -1,0 +1,216 @@
+package dev.covey.simulation.worker;
+
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.disk.AppendOnlyLog;
+import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.ContainerReconciler;
+import dev.covey.agent.instance.RestartRequests;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.meter.HeartbeatMetrics;
+import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.NodeRequestListener;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.session.RoleAssignmentListener;
+import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.worker.VpnReconciler;
+import dev.covey.master.reign.StepScheduler;
+import dev.covey.model.HostPort;
+import dev.covey.model.Epoch;
+import dev.covey.model.NodeRole;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.wire.client.MasterDialer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The agent of one machine, for as long as its process lives. For one thread. */
+public final class SimulatedAgent {
+
+    private static final String UNDIALLED = "no master dialled yet";
+
+    /** How long the program takes to see that it shall end. */
+    private static final Duration NOTICED = Duration.ofMillis(100);
+
+    private final SimulatedHardware body;
+    private final SimulatedProcess process;
+    private final Runnable end;
+    private final SimulationTrace trace;
+    private final MasterConnector connector;
+    private final DesiredState desired = new DesiredState();
+    private final List<Epoch> obeyed = new ArrayList<>();
+    private final Set<String> told = new HashSet<>();
+    private Optional<TrafficMeter> meter = Optional.empty();
+    private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
+
+    /**
+     * Starts an agent.
+     *
+     * @param roles beside a master it knows its own door; only as a worker it drives the core
+     * @param listener is told what the active master wants this node to be
+     * @param end called when the cluster has removed this node
+     */
+    public SimulatedAgent(
+            SimulatedHardware body,
+            SimulatedProcess process,
+            MasterDialer dialer,
+            SimulationTrace trace,
+            Set<NodeRole> roles,
+            RoleAssignmentListener listener,
+            Runnable end) {
+        this.body = body;
+        this.process = process;
+        this.end = end;
+        this.trace = trace;
+        ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
+        StatusReporter report = new StatusReporter();
+        UsageJournal journal = open(UsageJournal::new, "journal");
+        HeartbeatMetrics metrics = new HeartbeatMetrics();
+        SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
+        MasterSessionHandler.Dependencies dependencies =
+                new MasterSessionHandler.Dependencies(
+                        new MasterSessionHandler.AgentInfo(
+                                "0.1.0",
+                                body.ids().id(),
+                                List::of,
+                                metrics::metrics,
+                                body.clock(),
+                                body.ids()),
+                        desired,
+                        report,
+                        journal,
+                        body.papers(),
+                        listener,
+                        NodeRequestListener.NONE,
+                        time,
+                        leases,
+                        Optional.empty());
+        this.connector = new MasterConnector(dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
+        DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
+        StepScheduler.StepHandle talking = process.start("session", watched(connector));
+        connector.onWork(talking::wake);
+        report.onChange(talking::wake);
+        if (roles.contains(NodeRole.WORKER)) {
+            VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
+            StepScheduler.StepHandle working = process.start("worker", works);
+            desired.onChange(working::wake);
+            StepScheduler.StepHandle keeping = process.start("instances", keeper(leases, report));
+            desired.onChange(keeping::wake);
+            leases.onChange(talking::wake, keeping::wake);
+            StepScheduler.StepHandle leading =
+                    process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
+            desired.onChange(leading::wake);
+            body.core().onChange(working::wake);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
+            reading.onChange(talking::wake);
+            process.start("meter", reading);
+            meter = Optional.of(reading);
+        }
+    }
+
+    private ContainerReconciler keeper(SingletonLeases leases, StatusReporter report) {
+        return new ContainerReconciler(
+                desired,
+                new ContainerReconciler.Ports(
+                        body.containers(),
+                        body.containers(),
+                        () -> SimulatedContainers.CAPACITY,
+                        () -> connector.status().live(),
+                        new RestartRequests(),
+                        leases,
+                        new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
+                        new DiskQuotaEnforcer(desired, body.containers())),
+                report,
+                body.disk().shelf("instances"));
+    }
+
+    @FunctionalInterface
+    private interface Opening<T> {
+        T open(AppendOnlyLog.Opener opener) throws IOException;
+    }
+
+    private <T> T open(Opening<T> opening, String name) {
+        try {
+            return opening.open(body.disk().log(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private MasterAddressBook book(boolean master) {
+        Optional<MasterAddressBook.LocalMaster> own =
+                master
+                        ? Optional.of(
+                                new MasterAddressBook.LocalMaster(body.machine(), new HostPort("127.0.0.1", 8444)))
+                        : Optional.empty();
+        return new MasterAddressBook(body.disk().shelf("masters"), body.papers(), own);
+    }
+
+    private StepLoop.Step watched(StepLoop.Step step) {
+        return nanos -> {
+            Duration pause = step.step(nanos);
+            watch();
+            return pause;
+        };
+    }
+
+    private void removed(String why) {
+        say("is removed: " + why);
+        process.later(NOTICED, end);
+    }
+
+    private void watch() {
+        Epoch epoch = desired.epoch();
+        if (obeyed.isEmpty() || !obeyed.getLast().equals(epoch)) {
+            obeyed.add(epoch);
+        }
+        MasterConnector.ConnectionStatus now = connector.status();
+        if (now.equals(before)) {
+            return;
+        }
+        boolean another = !now.why().equals(before.why());
+        String left = before.master();
+        before = now;
+        if (now.live()) {
+            told.clear();
+            say("has a session with " + now.master() + ", epoch " + epoch);
+        } else if (another && told.add(now.why())) {
+            say("has no session with " + left + ": " + now.why());
+        }
+    }
+
+    private void say(String what) {
+        trace.say("agent of " + body.machine(), what);
+    }
+
+    /** Takes the last reading before a planned end. */
+    public void finish() {
+        meter.ifPresent(m -> m.finish(true));
+    }
+
+    /** How its session stands. */
+    public MasterConnector.ConnectionStatus standing() {
+        return connector.status();
+    }
+
+    /** The epochs that it obeyed, in order. */
+    public List<Epoch> obeyed() {
+        return List.copyOf(obeyed);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.covey.simulation.worker;
+
+import dev.covey.agent.instance.ContainerEngine;
+import dev.covey.agent.instance.ImageFetcher;
+import dev.covey.agent.watchdog.SingletonWatchdog;
+import dev.covey.model.Kind;
+import dev.covey.runtime.time.SingletonTimeouts;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.trace.TraceNames;
+import dev.covey.simulation.time.VirtualTimeScheduler;
+import dev.covey.simulation.time.NodeClock;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.InstanceItem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The containers of one machine, which go on whatever becomes of the agent, and a leash that ends
+ * singletons as late as it may. For one thread.
+ */
+public final class SimulatedContainers implements ContainerEngine, ImageFetcher, SingletonWatchdog {
+
+    /** What every machine has. */
+    public static final Capacity CAPACITY =
+            Capacity.newBuilder()
+                    .setCpuMillis(8000)
+                    .setMemoryBytes(16L << 30)
+                    .setDiskBytes(100L << 30)
+                    .setBalancer(true)
+                    .build();
+
+    /** What is not permitted at all is found at the next look. */
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    /** What a clock may lose, that has been running slower since its machine was told to look. */
+    private static final Duration SLOWER = Duration.ofMillis(900);
+
+    /** Just before it must have happened. */
+    private static final Duration GRACE =
+            SingletonTimeouts.DEAD.minus(SingletonTimeouts.STOPPED).minusMillis(1);
+
+    private final String machine;
+    private final VirtualTimeScheduler scheduler;
+    private final NodeClock clock;
+    private final SimulationTrace trace;
+    private final TraceNames names;
+    private final SingletonOverlapDetector detector;
+    private final AvailabilityTracker tracker;
+    private final Map<String, Boolean> containers = new TreeMap<>();
+    private final Set<String> tied = new HashSet<>();
+    private final Map<String, Long> until = new HashMap<>();
+    private Duration delay = Duration.ZERO;
+
+    /** The containers of a machine, of which there are none yet. */
+    public SimulatedContainers(
+            String machine,
+            VirtualTimeScheduler scheduler,
+            NodeClock clock,
+            SimulationTrace trace,
+            TraceNames names,
+            SingletonOverlapDetector detector,
+            AvailabilityTracker tracker) {
+        this.machine = machine;
+        this.scheduler = scheduler;
+        this.clock = clock;
+        this.trace = trace;
+        this.names = names;
+        this.detector = detector;
+        this.tracker = tracker;
+    }
+
+    /** The instances that run here now. */
+    public Set<String> running() {
+        Set<String> running = new TreeSet<>();
+        containers.forEach(
+                (instance, runs) -> {
+                    if (runs) {
+                        running.add(instance);
+                    }
+                });
+        return running;
+    }
+
+    /** Has the leash be late by so much, which it must never be. */
+    public void delay(Duration late) {
+        delay = late;
+    }
+
+    /** Everything stops; the disks stay. */
+    public void losePower() {
+        running().forEach(instance -> tracker.now(machine, instance, false));
+        containers.replaceAll((_, _) -> false);
+        detector.none(machine);
+        tied.clear();
+        until.clear();
+    }
+
+    private void put(String instance, boolean runs, String what) {
+        if (runs != Boolean.TRUE.equals(containers.put(instance, runs))) {
+            String name = names.of(Kind.INSTANCE, instance);
+            trace.say("machine " + machine, what + " " + name);
+            tracker.now(machine, instance, runs);
+            if (tied.contains(instance)) {
+                detector.now(machine, name, runs);
+            }
+        }
+    }
+
+    private void judge() {
+        for (String instance : tied.stream().sorted().toList()) {
+            if (Boolean.TRUE.equals(containers.get(instance))) {
+                Duration left =
+                        Duration.ofNanos(
+                                        until.getOrDefault(instance, clock.nanos()) - clock.nanos())
+                                .plus(until.containsKey(instance) ? GRACE : LOOK)
+                                .plus(delay)
+                                .plusNanos(1000); // for what is lost when clocks are converted
+                scheduler.after(clock.truly(left), machine + " leash", () -> pull(instance));
+            }
+        }
+    }
+
+    private void pull(String instance) {
+        long end = until.containsKey(instance) ? until.get(instance) + GRACE.toNanos() : 0;
+        Duration left = Duration.ofNanos(end - clock.nanos()).plus(delay);
+        if (!tied.contains(instance)) {
+            return;
+        }
+        if (!left.isPositive()) {
+            put(instance, false, "its leash ends");
+        } else if (left.compareTo(SLOWER) < 0) {
+            scheduler.after(
+                    clock.truly(left.plusNanos(1000)), machine + " leash", () -> pull(instance));
+        }
+    }
+
+    @Override
+    public boolean isAvailable() {
+        return true;
+    }
+
+    @Override
+    public Map<String, Long> leaseDeadlines() {
+        return Map.copyOf(until);
+    }
+
+    @Override
+    public void updateLeases(Map<String, Long> now) {
+        until.clear();
+        until.putAll(now);
+        judge();
+    }
+
+    @Override
+    public void watch(String instance, String container) {
+        if (tied.add(instance)) {
+            judge();
+        }
+    }
+
+    @Override
+    public void watchOnly(Set<String> instances) {
+        tied.retainAll(instances);
+    }
+
+    @Override
+    public Map<String, Container> containers() {
+        Map<String, Container> all = new HashMap<>();
+        containers.forEach((id, runs) -> all.put(id, new Container("of-" + id, runs, 0)));
+        return all;
+    }
+
+    @Override
+    public Map<String, Long> written() {
+        return Map.of();
+    }
+
+    @Override
+    public boolean hasImage(String digest) {
+        return true;
+    }
+
+    @Override
+    public void load(String digest, String layout, Path content) {}
+
+    @Override
+    public void create(InstanceItem instance) {
+        containers.put(instance.getId(), false);
+    }
+
+    @Override
+    public void start(String instance) {
+        put(instance, true, "starts");
+        judge();
+    }
+
+    @Override
+    public void stop(String instance) {
+        put(instance, false, "stops");
+    }
+
+    @Override
+    public void remove(String instance) {
+        put(instance, false, "stops");
+        containers.remove(instance);
+        trace.say("machine " + machine, "deletes " + names.of(Kind.INSTANCE, instance));
+    }
+
+    @Override
+    public void keepImages(Set<String> digests) {}
+
+    @Override
+    public Optional<Path> get(String digest, long bytes) {
+        return Optional.of(Path.of(digest));
+    }
+
+    @Override
+    public void keepOnly(Set<String> digests) {}
+}
