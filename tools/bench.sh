@@ -42,5 +42,6 @@ dev_bench() {
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
         -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
         -Dcovey.bench.etcd="$peer" \
-        -Dcovey.bench.classes="$classes" -cp "$classes:$app/lib/*:$junit" dev.covey.bench.BenchMain "$@"
+        -Dcovey.bench.classes="$classes" -cp "$classes:$app/lib/*:$junit" \
+        dev.covey.bench.BenchMain "$@"
 }

@@ -1,8 +1,8 @@
 package dev.covey.bench;
 
-import dev.covey.master.scheduler.CandidateNode;
-import dev.covey.master.scheduler.ResourceRequirements;
-import dev.covey.master.scheduler.Scheduler;
+import dev.covey.master.instances.scheduler.CandidateNode;
+import dev.covey.master.instances.scheduler.ResourceRequirements;
+import dev.covey.master.instances.scheduler.Scheduler;
 import dev.covey.model.InstanceSpec;
 import java.util.ArrayList;
 import java.util.List;

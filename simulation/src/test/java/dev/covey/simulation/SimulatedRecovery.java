@@ -4,7 +4,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.master.recovery.NewEpoch;
-import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;

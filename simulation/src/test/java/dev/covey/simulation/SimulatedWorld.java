@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.master.control.operations.JobRegistry;
+import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.network.SimulatedConnection;

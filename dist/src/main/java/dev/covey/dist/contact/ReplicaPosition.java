@@ -1,6 +1,6 @@
 package dev.covey.dist.contact;
 
-import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.membership.RecoveryRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

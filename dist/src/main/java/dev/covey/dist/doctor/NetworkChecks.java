@@ -1,6 +1,6 @@
 package dev.covey.dist.doctor;
 
-import dev.covey.master.connectivity.PortProbe;
+import dev.covey.master.membership.connectivity.PortProbe;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import dev.covey.agent.session.MasterConnector;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
 import dev.covey.dist.preflight.AddressDetector;
-import dev.covey.master.connectivity.PortProbe;
+import dev.covey.master.membership.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
 import dev.covey.model.NodeLink;
 import java.util.ArrayList;

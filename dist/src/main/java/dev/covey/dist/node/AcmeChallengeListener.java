@@ -1,12 +1,12 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.preflight.PreflightChecks;
-import dev.covey.master.api.http.ApiRequest;
-import dev.covey.master.api.http.ApiResponse;
-import dev.covey.master.api.read.StoreReader;
-import dev.covey.master.api.server.HttpLimits;
-import dev.covey.master.api.server.EmbeddedHttpServer;
-import dev.covey.master.rows.ChallengeAnswers;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.certificates.ChallengeAnswers;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;

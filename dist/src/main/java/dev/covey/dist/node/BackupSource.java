@@ -2,10 +2,10 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.BuildVersion;
-import dev.covey.master.backup.BackupJob;
-import dev.covey.master.backup.BackupTargetResolver;
-import dev.covey.master.backup.archive.BackupArchive;
-import dev.covey.master.command.StoreSealer;
+import dev.covey.master.backups.BackupJob;
+import dev.covey.master.backups.BackupTargetResolver;
+import dev.covey.master.backups.BackupArchive;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.contact.KnownMasters;
-import dev.covey.master.subscription.relay.MasterChannel;
+import dev.covey.master.vpn.subscription.relay.MasterChannel;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.TlsContexts;

@@ -1,8 +1,8 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.command.StoreSealer;
-import dev.covey.master.rows.ClusterTrust;
-import dev.covey.master.rows.ClusterTrust.Anchor;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.certificates.ClusterTrust;
+import dev.covey.master.certificates.ClusterTrust.Anchor;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;

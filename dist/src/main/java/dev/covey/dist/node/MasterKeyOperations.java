@@ -1,9 +1,9 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.command.StoreSealer;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.dispatch.NodeCertificateIssuer;
-import dev.covey.master.reign.MasterContext;
-import dev.covey.master.rotation.NextKeys;
+import dev.covey.master.wiring.MasterContext;
+import dev.covey.master.certificates.NextKeys;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;

@@ -1,6 +1,6 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.rows.KeyChange;
+import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;

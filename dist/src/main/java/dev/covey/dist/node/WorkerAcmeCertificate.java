@@ -1,8 +1,8 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.acme.StandaloneOrder;
-import dev.covey.master.api.server.EmbeddedHttpServer;
-import dev.covey.master.rows.PublicCertificate;
+import dev.covey.master.certificates.StandaloneOrder;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.certificates.PublicCertificate;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.CertificateFiles;

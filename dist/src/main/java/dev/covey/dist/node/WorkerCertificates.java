@@ -1,12 +1,12 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.master.rows.PublicCertificate;
-import dev.covey.master.subscription.relay.MasterChannel;
-import dev.covey.master.subscription.relay.RelayCertificateOrder;
-import dev.covey.master.subscription.relay.RelayProtocol;
-import dev.covey.master.subscription.relay.RelayProtocol.CertificateReply;
-import dev.covey.master.subscription.relay.RelayProtocol.CertificateRequest;
+import dev.covey.master.certificates.PublicCertificate;
+import dev.covey.master.vpn.subscription.relay.MasterChannel;
+import dev.covey.master.vpn.subscription.relay.RelayCertificateOrder;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;

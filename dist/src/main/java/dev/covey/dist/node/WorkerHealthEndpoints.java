@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.http.ApiRequest;
-import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.json.Json;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,9 +1,9 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.server.HttpLimits;
-import dev.covey.master.api.server.EmbeddedHttpServer;
-import dev.covey.master.subscription.relay.ProfileCache;
-import dev.covey.master.subscription.relay.SubscriptionRelay;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.vpn.subscription.relay.ProfileCache;
+import dev.covey.master.vpn.subscription.relay.SubscriptionRelay;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;

@@ -1,13 +1,13 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.api.door.SecurityHeaders;
-import dev.covey.master.api.http.RequestMethod;
-import dev.covey.master.api.http.ProblemResponses;
-import dev.covey.master.api.http.ApiRequest;
-import dev.covey.master.api.http.ApiResponse;
-import dev.covey.master.api.resource.SubscriptionEndpoint;
-import dev.covey.master.subscription.SubscriptionResponse;
-import dev.covey.master.subscription.SubscriptionRequest;
+import dev.covey.master.platform.api.SecurityHeaders;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
+import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.function.Function;

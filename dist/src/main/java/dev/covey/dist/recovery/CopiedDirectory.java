@@ -4,7 +4,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.master.backup.archive.BackupArchive;
+import dev.covey.master.backups.BackupArchive;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;

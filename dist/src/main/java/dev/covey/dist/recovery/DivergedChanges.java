@@ -7,7 +7,7 @@ import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KeyValue;
 import dev.covey.master.recovery.LostChange;
-import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.master.backup.BackupTargetResolver;
-import dev.covey.master.backup.BackupLister;
-import dev.covey.master.backup.archive.ArchiveName;
-import dev.covey.master.backup.place.BackupTarget;
-import dev.covey.master.backup.s3.S3Credentials;
+import dev.covey.master.backups.BackupTargetResolver;
+import dev.covey.master.backups.BackupLister;
+import dev.covey.master.backups.ArchiveName;
+import dev.covey.master.backups.BackupTarget;
+import dev.covey.master.backups.S3Credentials;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

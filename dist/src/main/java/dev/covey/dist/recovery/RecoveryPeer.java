@@ -1,7 +1,7 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.dist.contact.EpochClient.MasterAddress;
-import dev.covey.master.command.fleet.DeleteNode;
+import dev.covey.master.membership.DeleteNode;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;

@@ -5,7 +5,7 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.recovery.NewEpoch;
-import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;

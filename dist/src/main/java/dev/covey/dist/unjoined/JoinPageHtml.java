@@ -1,6 +1,6 @@
 package dev.covey.dist.unjoined;
 
-import dev.covey.master.api.http.ApiResponse;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,13 @@
 package dev.covey.dist.rules;
 
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.Effect;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +17,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
+
+private static final String PLATFORM = "dev.covey.master.platform.";
+
     @Test
     void theProgramIsSeen() {
         assertThat(CompiledClasses.written()).hasSizeGreaterThan(20);
@@ -26,15 +37,25 @@ final class ArchitectureTest {
                 .check(CompiledClasses.ALL);
     }
 
-    @Test
-    void controllersAreStrangersToEachOther() {
-        slices().matching("dev.covey.master.control.(*)..")
-                .should()
-                .notDependOnEachOther()
-                .because("controllers meet in the store; read what the other one wrote there")
-                .allowEmptyShould(true)
-                .check(CompiledClasses.ALL);
-    }
+@Test void thePlatformKnowsNoFeature() {
+assertThat(CompiledClasses.written().filter(type -> type.getName().startsWith(PLATFORM)).flatMap(type -> type.getDirectDependenciesFromSelf().stream()).filter(use -> startsWith(use, List.of("dev.covey.master.")))).isNotEmpty().allMatch(use -> startsWith(use, List.of(PLATFORM))); }
+
+@Test void everyEffectHasAHandler() {
+String wiring = RepositoryFiles.text(Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
+assertThat(implementations(Effect.class)).isNotEmpty().allMatch(effect -> wiring.contains("case " + effect.getSimpleName() + " ")); }
+
+@Test void controllersMeetOnlyInTheStore() {
+List<JavaClass> controllers = implementations(Controller.class);
+assertThat(controllers).isNotEmpty().allSatisfy(controller -> assertThat(controller.getDirectDependenciesFromSelf()).noneMatch(use -> controllers.contains(use.getTargetClass()))); }
+
+private static List<JavaClass> implementations(Class<?> port) { return CompiledClasses.written().filter(type -> type.isAssignableTo(port) && !type.isInterface()).toList(); }
+
+/** Returns the controllers and the package-private classes that they use, at any depth. */
+private static Set<JavaClass> planningCode() {
+Set<JavaClass> found = new HashSet<>(implementations(Controller.class)); Deque<JavaClass> open = new ArrayDeque<>(found);
+while (!open.isEmpty()) { for (Dependency use : open.pop().getDirectDependenciesFromSelf()) { JavaClass target = use.getTargetClass();
+if (target.getName().startsWith("dev.covey.") && !target.getModifiers().contains(JavaModifier.PUBLIC) && found.add(target)) { open.push(target); } } }
+return found; }
 
     @Test
     void controllersOnlyPlan() {
@@ -49,11 +70,10 @@ final class ArchitectureTest {
                         "java.nio.file.",
                         "java.nio.channels.",
                         "java.util.concurrent.locks.",
-                        "dev.covey.master.api.",
+                        PLATFORM + "api.", PLATFORM + "http.",
                         "dev.covey.master.dispatch.",
-                        "dev.covey.master.provision.");
-        CompiledClasses.written()
-                .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("master.control")))
+                        "dev.covey.master.membership.ssh.");
+        planningCode()
                 .forEach(type -> forbid(type, acting, violations));
         violations.assertNone();
     }

@@ -1,15 +1,17 @@
 package dev.covey.dist.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.util.Locale;
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class NamesTest {
-    private static final List<String> EMPTY_WORDS =
-            List.of(
-                    "Manager", "Helper", "Util", "Utils", "Impl", "Base", "Common", "Service",
-                    "Data", "Info", "Misc", "Stuff", "Object", "Wrapper");
+/** Standard terms of Java or of the field that are not in the glossary. */
+private static final Set<String> STANDARD_TERMS = Set.of("Autoscaler", "Bytes", "Clock", "Json", "Key", "Kind", "Main", "Resources", "Scheduler", "Type");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of(
@@ -23,19 +25,10 @@ final class NamesTest {
                     "base",
                     "internal");
 
-    @Test
-    void aTypeIsNamedAfterWhatItIs() {
-        RuleViolations violations =
-                new RuleViolations(
-                        "type-name",
-                        "a name says what a thing is or does; these words say nothing. Name the"
-                                + " concept");
-        CompiledClasses.written()
-                .filter(type -> !type.getSimpleName().isEmpty())
-                .filter(type -> EMPTY_WORDS.stream().anyMatch(word -> endsIn(type, word)))
-                .forEach(type -> violations.add(type.getName(), "has an empty word in its name"));
-        violations.assertNone();
-    }
+@Test void topLevelNamesAreUnique() { assertThat(topLevelNames()).isNotEmpty().doesNotHaveDuplicates(); }
+
+@Test void aOneWordNameIsInTheGlossaryOrAStandardTerm() { String glossary = RepositoryFiles.text(Path.of("docs/glossary.md"));
+assertThat(topLevelNames()).filteredOn(name -> name.matches("[A-Z][a-z0-9]*") && !STANDARD_TERMS.contains(name)).allMatch(name -> glossary.contains("\n| " + name.toLowerCase(Locale.ROOT) + " |")); }
 
     @Test
     void aPackageIsNamedAfterItsConcept() {
@@ -49,7 +42,5 @@ final class NamesTest {
         violations.assertNone();
     }
 
-    private static boolean endsIn(JavaClass type, String word) {
-        return type.getSimpleName().endsWith(word);
-    }
+private static List<String> topLevelNames() { return Stream.of("main", "test").flatMap(kind -> RepositoryFiles.java(kind).stream()).map(file -> String.valueOf(file.getFileName()).replace(".java", "")).filter(name -> !name.equals("package-info")).toList(); }
 }

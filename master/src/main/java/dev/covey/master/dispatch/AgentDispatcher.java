@@ -1,6 +1,7 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.telemetry.ClusterMetrics;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;

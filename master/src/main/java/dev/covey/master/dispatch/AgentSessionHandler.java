@@ -1,12 +1,12 @@
 package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.rows.KeyChange;
-import dev.covey.master.rows.ObservedAddresses;
-import dev.covey.master.rows.ObservedBalancer;
-import dev.covey.master.rows.ObservedNode;
-import dev.covey.master.rows.RecoveryRecord;
-import dev.covey.master.rows.UsageMark;
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;

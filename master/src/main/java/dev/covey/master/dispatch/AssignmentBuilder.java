@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ContainerSpec;

@@ -1,5 +1,6 @@
 package dev.covey.master.dispatch;
 
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ProblemException;

@@ -1,13 +1,13 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.rows.ClusterTrust;
-import dev.covey.master.rows.KeyChange;
-import dev.covey.master.rows.ObservedAddresses;
-import dev.covey.master.rows.ObservedBalancer;
-import dev.covey.master.rows.ObservedCertificates;
-import dev.covey.master.rows.ObservedInbound;
-import dev.covey.master.rows.ObservedInstance;
-import dev.covey.master.rows.ObservedNode;
+import dev.covey.master.certificates.ClusterTrust;
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.certificates.ObservedCertificates;
+import dev.covey.master.vpn.ObservedInbound;
+import dev.covey.master.instances.ObservedInstance;
+import dev.covey.master.membership.ObservedNode;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;

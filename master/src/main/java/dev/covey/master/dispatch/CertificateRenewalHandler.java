@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.rows.ObservedNode;
+import dev.covey.master.membership.ObservedNode;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Resource;
 import dev.covey.runtime.control.EffectExecutor;

@@ -1,11 +1,11 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.telemetry.NodeMetrics;
-import dev.covey.master.telemetry.NodeMetrics.Beat;
-import dev.covey.master.telemetry.NodeMetrics.InboundMetrics;
-import dev.covey.master.telemetry.NodeMetrics.InstanceMetrics;
-import dev.covey.master.telemetry.NodeMetrics.LinkMetrics;
-import dev.covey.master.telemetry.NodeMetrics.MemberMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.Beat;
+import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
 import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.LinkSight;
 import dev.covey.wire.v1.MemberLoad;

@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.rows.UsageCounter;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Resources;

@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.rows.ObservedAddresses;
+import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeLink;

@@ -1,10 +1,10 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.probe.InboundProbeRound;
-import dev.covey.master.probe.ProbeHysteresis;
-import dev.covey.master.probe.ProbedInbound;
-import dev.covey.master.rows.ObservedInbound;
-import dev.covey.master.rows.ProbeVerdict;
+import dev.covey.master.vpn.InboundProbeRound;
+import dev.covey.master.vpn.ProbeHysteresis;
+import dev.covey.master.vpn.ProbedInbound;
+import dev.covey.master.vpn.ObservedInbound;
+import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;

@@ -1,8 +1,8 @@
 package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.rows.ObservedCertificates;
-import dev.covey.master.rows.ObservedCertificates.Item;
+import dev.covey.master.certificates.ObservedCertificates;
+import dev.covey.master.certificates.ObservedCertificates.Item;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;

@@ -1,9 +1,9 @@
 package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.rows.ClusterTrust;
-import dev.covey.master.rows.KeyChange;
-import dev.covey.master.rows.ObservedCertificates;
+import dev.covey.master.certificates.ClusterTrust;
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.certificates.ObservedCertificates;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;

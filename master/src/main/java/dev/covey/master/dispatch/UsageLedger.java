@@ -1,8 +1,8 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.master.dispatch.NodeLedger.BatchResult;
-import dev.covey.master.rows.UsageCounter;
-import dev.covey.master.rows.UsageMark;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.RowMutation;

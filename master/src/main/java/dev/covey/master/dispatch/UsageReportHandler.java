@@ -1,6 +1,6 @@
 package dev.covey.master.dispatch;
 
-import dev.covey.master.rows.UsageMark;
+import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.UsageBatch;

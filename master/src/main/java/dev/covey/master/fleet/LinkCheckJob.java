@@ -1,9 +1,8 @@
 package dev.covey.master.fleet;
 
-import dev.covey.master.command.StoreSealer;
-import dev.covey.master.command.fleet.LinkCluster;
-import dev.covey.master.control.operations.OperationJob;
-import dev.covey.master.control.operations.JobContext;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;

@@ -1,6 +1,6 @@
 package dev.covey.master.fleet;
 
-import dev.covey.master.command.StoreSealer;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Problem;

@@ -4,7 +4,7 @@ import static dev.covey.master.openstack.HeatTemplate.attribute;
 import static dev.covey.master.openstack.HeatTemplate.part;
 import static dev.covey.master.openstack.HeatTemplate.reference;
 
-import dev.covey.master.command.instances.ElasticWorkerSetup;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.openstack.DesiredStack.Server;
 import dev.covey.model.json.Json;

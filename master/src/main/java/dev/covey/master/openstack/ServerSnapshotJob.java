@@ -1,10 +1,10 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.command.instances.StartSnapshot;
-import dev.covey.master.control.operations.OperationJob;
-import dev.covey.master.control.operations.JobContext;
-import dev.covey.master.dispatch.SecretUnsealer;
-import dev.covey.master.rows.HeldStack;
+import dev.covey.master.instances.StartSnapshot;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;

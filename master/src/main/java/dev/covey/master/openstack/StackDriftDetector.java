@@ -2,7 +2,7 @@ package dev.covey.master.openstack;
 
 import dev.covey.master.openstack.HeatClient.StackResource;
 import dev.covey.master.openstack.HeatClient.Stack;
-import dev.covey.master.rows.ObservedStack;
+import dev.covey.master.elastic.state.ObservedStack;
 import java.util.List;
 import java.util.Optional;
 

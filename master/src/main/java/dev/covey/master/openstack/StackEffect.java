@@ -1,6 +1,6 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.rows.HeldStack;
+import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.runtime.control.Effect;
 
 /**

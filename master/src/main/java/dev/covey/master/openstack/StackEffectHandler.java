@@ -1,12 +1,12 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.command.instances.ElasticWorkerSetup;
-import dev.covey.master.dispatch.SecretUnsealer;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.openstack.DesiredStack.Server;
-import dev.covey.master.rows.ElasticState;
-import dev.covey.master.rows.HeldStack;
-import dev.covey.master.rows.ObservedStack;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;

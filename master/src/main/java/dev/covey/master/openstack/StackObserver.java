@@ -2,9 +2,9 @@ package dev.covey.master.openstack;
 
 import dev.covey.master.openstack.HeatClient.StackResource;
 import dev.covey.master.openstack.HeatClient.Stack;
-import dev.covey.master.rows.ObservedStack;
-import dev.covey.master.rows.ObservedStack.Server;
-import dev.covey.master.rows.ObservedStack.State;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.elastic.state.ObservedStack.Server;
+import dev.covey.master.elastic.state.ObservedStack.State;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

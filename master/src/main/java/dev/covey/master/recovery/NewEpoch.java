@@ -1,10 +1,10 @@
 package dev.covey.master.recovery;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.master.command.fleet.AddMaster;
-import dev.covey.master.command.fleet.DeleteNode;
-import dev.covey.master.command.vpn.CreateUser;
-import dev.covey.master.rows.RecoveryRecord;
+import dev.covey.master.membership.AddMaster;
+import dev.covey.master.membership.DeleteNode;
+import dev.covey.master.vpn.CreateUser;
+import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Type;

@@ -2,7 +2,7 @@ package dev.covey.master.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.rows.UsageCounter;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;

@@ -3,10 +3,10 @@ package dev.covey.master.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.rows.ClusterTrust;
-import dev.covey.master.rows.ClusterTrust.Anchor;
-import dev.covey.master.rows.KeyChange;
-import dev.covey.master.rows.ObservedCertificates;
+import dev.covey.master.certificates.ClusterTrust;
+import dev.covey.master.certificates.ClusterTrust.Anchor;
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.certificates.ObservedCertificates;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.X509Fingerprint;

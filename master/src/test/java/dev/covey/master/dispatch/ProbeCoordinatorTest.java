@@ -1,12 +1,12 @@
 package dev.covey.master.dispatch;
 
-import static dev.covey.master.rows.ProbeVerdict.MASQUERADE_DOWN;
-import static dev.covey.master.rows.ProbeVerdict.SERVING_SILENTLY;
-import static dev.covey.master.rows.ProbeVerdict.SUSPECT;
-import static dev.covey.master.rows.ProbeVerdict.UNREACHABLE;
+import static dev.covey.master.vpn.ProbeVerdict.MASQUERADE_DOWN;
+import static dev.covey.master.vpn.ProbeVerdict.SERVING_SILENTLY;
+import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
+import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.rows.ProbeVerdict;
+import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;

@@ -1,6 +1,6 @@
 package dev.covey.simulation.chance;
 
-import dev.covey.master.rows.UsageCounter;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceStatus;

@@ -1,9 +1,9 @@
 package dev.covey.simulation.client;
 
-import dev.covey.master.command.CommandActor;
-import dev.covey.master.command.IdempotencyKey;
-import dev.covey.master.command.Command;
-import dev.covey.master.command.CommandResult;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandResult;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -1,13 +1,13 @@
 package dev.covey.simulation.client;
 
 import dev.covey.model.json.EnumNames;
-import dev.covey.master.command.Command;
-import dev.covey.master.command.CommandResult;
-import dev.covey.master.command.access.CreateJoinString;
-import dev.covey.master.command.fleet.RequestJoinApproval;
-import dev.covey.master.command.fleet.DecideJoin;
-import dev.covey.master.command.fleet.JoinNode;
-import dev.covey.master.command.fleet.JoinCandidate;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.membership.CreateJoinString;
+import dev.covey.master.membership.RequestJoinApproval;
+import dev.covey.master.membership.DecideJoin;
+import dev.covey.master.membership.JoinNode;
+import dev.covey.master.membership.JoinCandidate;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringSpec.Admission;
 import dev.covey.model.NodeLink;

@@ -1,8 +1,8 @@
 package dev.covey.simulation.story;
 
 import dev.covey.model.json.EnumNames;
-import dev.covey.master.api.read.ReadResult;
-import dev.covey.master.rows.UsageCounter;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;

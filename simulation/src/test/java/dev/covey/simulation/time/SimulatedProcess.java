@@ -1,6 +1,6 @@
 package dev.covey.simulation.time;
 
-import dev.covey.master.reign.StepScheduler;
+import dev.covey.master.wiring.StepScheduler;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -22,7 +22,7 @@ import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.agent.worker.VpnReconciler;
-import dev.covey.master.reign.StepScheduler;
+import dev.covey.master.wiring.StepScheduler;
 import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;

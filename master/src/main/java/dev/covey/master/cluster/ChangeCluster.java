@@ -1,0 +1,68 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Changes a cluster; absent fields are unchanged.
+ *
+ * @param cluster id
+ * @param revision the expected revision, if any
+ */
+public record ChangeCluster(
+        String cluster,
+        OptionalLong revision,
+        Optional<String> name,
+        Optional<String> profileTitle,
+        Optional<String> supportUrl,
+        Optional<Long> electionTimeoutMillis,
+        LabelPatch labels)
+        implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "update";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
+        ClusterSpec was = old.spec();
+        ClusterSpec spec =
+                switch (was) {
+                    case OwnClusterSpec own ->
+                            own.withSettings(
+                                    profileTitle.orElse(own.profileTitle()),
+                                    supportUrl.orElse(own.supportUrl()),
+                                    electionTimeoutMillis.or(own::electionTimeoutMillis));
+                    case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
+                };
+        ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
+        TransactionBuilder builder = context.newTransaction();
+        if (!spec.equals(was) || !next.equals(old.meta())) {
+            builder.update(old, next.next(), spec);
+        }
+        return CommandPlan.of(builder, old.key(), "name " + next.name());
+    }
+}

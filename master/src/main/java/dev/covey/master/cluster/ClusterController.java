@@ -1,0 +1,181 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.certificates.PublicOrderHistory;
+import dev.covey.master.backups.BackupHistory;
+import dev.covey.master.certificates.CertificateWarnings;
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterStatus.State;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.HostAlert;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Computes this cluster's overall state and warnings. Uses a single key. */
+public final class ClusterController implements Controller {
+    private static final String SELF = "self";
+    private static final Duration OFTEN = Duration.ofSeconds(5);
+
+    private final LeaderHealth health;
+
+    /** Creates the controller with the active master's quorum and clock state. */
+    public ClusterController(LeaderHealth health) {
+        this.health = health;
+    }
+
+    @Override
+    public String name() {
+        return "cluster";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.CLUSTER),
+                Key.statusPrefix(Kind.INBOUND),
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.NODE));
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.CLUSTER));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return List.of(SELF);
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return List.of(SELF);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        return context
+                .resources()
+                .ownCluster()
+                .map(cluster -> plan(cluster, context).withRequeueAfter(OFTEN))
+                .orElse(ReconcilePlan.later(OFTEN));
+    }
+
+    private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+        List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
+        List<String> warnings = new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
+        // Operations change constantly, so read them without adding commit conditions.
+        Resources glance = new Resources(context.untrackedView());
+        warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));
+        warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(glance)));
+        warnings.addAll(CertificateWarnings.all(context.untrackedView()));
+        InboundProblems inbounds = new InboundProblems(glance.list(Type.INBOUND));
+        inbounds.warning().ifPresent(warnings::add);
+        ClusterStatus now =
+                fullDisk(nodes, context.untrackedView())
+                        .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
+                        .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(cluster.key(), now);
+        emitEvents(context, builder, cluster, now);
+        String why = now.why().isEmpty() ? "" : ": " + now.why();
+        return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
+    }
+
+    /** Names a node that holds the database and has reported that it cannot write. */
+    private static Optional<String> fullDisk(
+            List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
+        return nodes.stream()
+                .filter(node -> node.spec().mayVote() && !is(node, NodeStatus.State.LOST))
+                .filter(node -> hasFullDisk(ObservedNode.of(view, node.id())))
+                .findFirst()
+                .map(node -> "The disk of '%s' is full.".formatted(node.name()));
+    }
+
+    private static boolean hasFullDisk(ObservedNode node) {
+        return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
+    }
+
+    private static ClusterStatus computeStatus(
+            List<Resource<NodeSpec, NodeStatus>> nodes,
+            InboundProblems inbounds,
+            List<String> warnings) {
+        List<String> lost =
+                nodes.stream()
+                        .filter(n -> is(n, NodeStatus.State.LOST))
+                        .map(Resource::name)
+                        .sorted()
+                        .toList();
+        if (!lost.isEmpty()) {
+            String why = lost.size() == 1 ? "Node '%s' is lost." : "%2$d nodes are lost.";
+            return new ClusterStatus(
+                    State.DEGRADED, why.formatted(lost.getFirst(), lost.size()), warnings);
+        }
+        if (nodes.stream().noneMatch(n -> is(n, NodeStatus.State.READY))) {
+            return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
+        }
+        Optional<String> withdrawn = inbounds.degradation();
+        if (withdrawn.isPresent()) {
+            return new ClusterStatus(State.DEGRADED, withdrawn.get(), warnings);
+        }
+        boolean clock = warnings.stream().anyMatch(ClusterWarnings::isClock);
+        return clock
+                ? new ClusterStatus(State.DEGRADED, "A clock is wrong.", warnings)
+                : new ClusterStatus(State.ACTIVE, "", warnings);
+    }
+
+    private static boolean is(Resource<NodeSpec, NodeStatus> node, NodeStatus.State state) {
+        return node.status().filter(s -> s.state() == state).isPresent();
+    }
+
+    private static void emitEvents(
+            ReconcileContext context,
+            TransactionBuilder builder,
+            Resource<OwnClusterSpec, ClusterStatus> cluster,
+            ClusterStatus now) {
+        Optional<ClusterStatus> before = cluster.status();
+        String subject = cluster.key().toString();
+        if (before.filter(s -> s.state() == now.state()).isEmpty()) {
+            boolean bad = now.state() == State.DEGRADED;
+            Severity severity = bad ? Severity.WARNING : Severity.NOTICE;
+            String text =
+                    "The cluster is %s. %s".formatted(EnumNames.of(now.state()), now.why()).strip();
+            context.event(builder, new EventSpec(severity, "cluster_state", subject, text));
+        }
+        List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
+        now.warnings().stream()
+                .filter(w -> !known.contains(w))
+                .forEach(
+                        w ->
+                                context.event(
+                                        builder,
+                                        new EventSpec(severity(w), "cluster_warning", subject, w)));
+    }
+
+    private static Severity severity(String warning) {
+        return ClusterWarnings.isClock(warning) || warning.startsWith(CertificateWarnings.BEGINNING)
+                ? Severity.ALARM
+                : Severity.WARNING;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ListHandler;
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.watch.WatchStreams;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.model.Kind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** REST endpoints for listing clusters and for reading, updating and watching this one. */
+public final class ClusterEndpoints {
+
+    private static final String TAG = "clusters";
+    private static final String USUAL_KINDS = "clusters,nodes,inbounds,routes,operations,metrics";
+
+    /** Kinds that only administrators may watch. */
+    private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
+
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+
+    /** Creates the endpoints. */
+    public ClusterEndpoints(CommandExecutor executor, ListHandler lists) {
+        this.executor = executor;
+        this.lists = lists;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.live(
+                        "/v1/clusters",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists clusters.", ClusterView.class),
+                        call -> lists.of(call, Kind.CLUSTER)),
+                ApiEndpoint.live(
+                        SELF,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns this cluster.", ClusterView.class),
+                        this::get),
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
+                        SELF,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Updates this cluster.",
+                                UpdateOwnClusterRequest.class,
+                                ClusterView.class),
+                        this::change),
+                ApiEndpoint.live(
+                        SELF + "/watch",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Watches several resource kinds in one stream, for example"
+                                        + " ?kinds=nodes,users,metrics.",
+                                "text/event-stream"),
+                        this::watch));
+    }
+
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().needOwnCluster());
+    }
+
+    private ApiResponse change(ApiCall call) {
+        var body = call.body(UpdateOwnClusterRequest.class);
+        ChangeCluster change =
+                new ChangeCluster(
+                        executor.reader().local().needOwnCluster().id(),
+                        call.ifMatch(),
+                        body.name(),
+                        body.profileTitle(),
+                        body.supportUrl(),
+                        body.electionTimeoutMillis(),
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
+    }
+
+    private ApiResponse watch(ApiCall call) {
+        String words = call.request().target().parameter("kinds").orElse(USUAL_KINDS);
+        boolean metrics = Arrays.asList(words.split(",")).contains("metrics");
+        var kinds = WatchStreams.kinds(words);
+        if (!call.caller().isAdmin()) {
+            kinds.removeIf(ACCOUNTS::contains);
+        }
+        return lists.watch(call, kinds, metrics, true);
+    }
+
+    /**
+     * The request to update the own cluster.
+     *
+     * @param electionTimeoutMillis How long the active master may be silent before the others elect
+     *     a new one: 500 to 30000.
+     */
+    record UpdateOwnClusterRequest(
+            Optional<String> name,
+            Optional<String> profileTitle,
+            Optional<String> supportUrl,
+            Optional<Long> electionTimeoutMillis,
+            Map<String, Optional<String>> labels) {}
+}

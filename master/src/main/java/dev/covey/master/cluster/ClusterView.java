@@ -1,0 +1,150 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.certificates.AcmeView;
+import dev.covey.master.addresses.AddressView;
+import dev.covey.master.elastic.ElasticView;
+import dev.covey.master.fleet.LinkOfClusterView;
+import dev.covey.master.notifications.MailView;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.notifications.WebhookView;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.kv.Bytes;
+import dev.covey.kv.KeyRange;
+import dev.covey.master.certificates.PublicOrderHistory;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.fleet.LinkedClusterHealth;
+import dev.covey.master.fleet.LinkedClusterSnapshot;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.RemoteCluster;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * This cluster, a linked cluster or an elastic cluster as the API returns it.
+ *
+ * @param electionTimeoutMillis How long the active master may be silent before the others elect a
+ *     new one: 500 to 30000.
+ */
+public record ClusterView(
+        @JsonUnwrapped ResourceHeader header,
+        boolean self,
+        String profileTitle,
+        String supportUrl,
+        @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
+        List<Integer> firewallPorts,
+        String caDigest,
+        @OmittedIfEmpty Optional<MailView> mail,
+        @OmittedIfEmpty Optional<WebhookView> webhook,
+        @OmittedIfEmpty Optional<AddressView> address,
+        @OmittedIfEmpty Optional<AcmeView> acme,
+        ClusterStatus status,
+        LinkedClusterSnapshot.Counts counts,
+        @OmittedIfEmpty Optional<LinkOfClusterView> link,
+        @OmittedIfEmpty Optional<ElasticView> elastic) {
+    private record Summary(ClusterStatus status, LinkedClusterSnapshot.Counts counts) {}
+
+    /**
+     * Builds the view of a stored resource.
+     *
+     * @param health the last poll of a linked cluster
+     */
+    public static ClusterView of(
+            Resource<?, ?> resource,
+            ClusterSpec spec,
+            ViewContext context,
+            Optional<LinkedClusterHealth> health) {
+        boolean self = spec instanceof OwnClusterSpec;
+        OwnClusterSpec settings =
+                spec instanceof OwnClusterSpec own ? own : OwnClusterSpec.initial("");
+        StoreView view = context.resources().view();
+        Optional<ElasticState> state =
+                spec.elastic()
+                        .map(
+                                elastic ->
+                                        ElasticState.of(view, resource.id())
+                                                .orElseGet(
+                                                        () ->
+                                                                ElasticState.first(
+                                                                        elastic.scale().least())));
+        Summary summary =
+                switch (spec) {
+                    case OwnClusterSpec _ -> summarize(resource, context);
+                    case LinkedClusterSpec _ -> summarize(spec.remote().orElseThrow(), health);
+                    case ElasticClusterSpec _ -> summarize(state.orElseThrow());
+                };
+        return new ClusterView(
+                ResourceHeader.of(resource),
+                self,
+                settings.profileTitle(),
+                settings.supportUrl(),
+                Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
+                settings.firewallPorts(),
+                spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
+                settings.mail().map(MailView::of),
+                settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity())),
+                settings.address().map(address -> AddressView.of(address, view)),
+                settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
+                summary.status(),
+                summary.counts(),
+                spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
+                spec.elastic()
+                        .map(
+                                elastic ->
+                                        ElasticView.of(
+                                                resource.id(),
+                                                elastic,
+                                                state.orElseThrow(),
+                                                context)));
+    }
+
+    private static Summary summarize(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
+        return new Summary(
+                LinkOfClusterView.status(remote, health),
+                health.flatMap(LinkedClusterHealth::last).map(LinkedClusterSnapshot::counts).orElse(LinkedClusterSnapshot.Counts.NONE));
+    }
+
+    private static Summary summarize(ElasticState state) {
+        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
+    }
+
+    private static Summary summarize(Resource<?, ?> resource, ViewContext context) {
+        Resources resources = context.resources();
+        var nodes = resources.list(Type.NODE);
+        ClusterStatus stored =
+                resource.status()
+                        .map(ClusterStatus.class::cast)
+                        .orElse(
+                                new ClusterStatus(
+                                        ClusterStatus.State.PROVISIONING,
+                                        "The cluster was just created.",
+                                        List.of()));
+        return new Summary(
+                context.quorum()
+                        .correct(
+                                stored,
+                                id -> resources.get(Type.NODE, id).map(Resource::name).orElse(id)),
+                new LinkedClusterSnapshot.Counts(
+                        (int) nodes.stream().filter(node -> node.spec().master()).count(),
+                        (int) nodes.stream().filter(node -> node.spec().worker()).count(),
+                        count(resources, Kind.INBOUND),
+                        count(resources, Kind.ROUTE),
+                        count(resources, Kind.USER),
+                        context.onlineUsers().size()));
+    }
+
+    private static int count(Resources resources, Kind kind) {
+        return resources.view().keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(kind)))).size();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.certificates.PublicOrderHistory;
+import dev.covey.master.backups.BackupHistory;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.runtime.clustertime.ClockJump;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.quorum.FaultTolerance;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Collects the warnings in the cluster's status. */
+final class ClusterWarnings {
+    private static final String CLOCK = "The active master's clock ";
+
+    /** Returns the clock and quorum warnings. An existing clock warning keeps its text. */
+    static List<String> of(
+            List<Resource<NodeSpec, NodeStatus>> nodes,
+            LeaderHealth health,
+            Optional<ClusterStatus> before) {
+        List<String> warnings = new ArrayList<>();
+        health.jump().ifPresent(jump -> warnings.add(clock(jump, before)));
+        QuorumView quorum = health.quorum();
+        int voters = quorum.voters().size();
+        if (voters == 1 && nodes.stream().filter(ClusterWarnings::awaitsVote).count() == 2) {
+            warnings.add(singleVoterWarning(nodes));
+        } else if (voters > 1 && voters % 2 == 0) {
+            warnings.add(
+                    "There are %d votes, which is an even number: one fewer would tolerate as many failures."
+                            .formatted(voters));
+        }
+        FaultTolerance tolerance = tolerance(nodes, quorum);
+        if (tolerance.reached() < voters) {
+            warnings.add(left(tolerance));
+        }
+        tolerance.fatalZones().forEach(zone -> warnings.add(zone(tolerance, zone)));
+        return warnings;
+    }
+
+    private static boolean awaitsVote(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().mayVote() && !node.spec().observer();
+    }
+
+    private static String singleVoterWarning(List<Resource<NodeSpec, NodeStatus>> nodes) {
+        return nodes.stream().anyMatch(n -> n.spec().witness())
+                ? "The witness has no vote yet: add a second master, so that the cluster survives"
+                        + " the loss of one."
+                : "The second master stands by without a vote: add a third master or a witness,"
+                        + " so that the cluster survives the loss of one.";
+    }
+
+    /** Whether this is the warning about a clock. */
+    static boolean isClock(String warning) {
+        return warning.startsWith(CLOCK);
+    }
+
+    /**
+     * Returns warnings about failed or overdue backups, worded the same until the cause changes.
+     */
+    static List<String> of(BackupHistory saved, Instant now) {
+        List<String> warnings = new ArrayList<>();
+        saved.failure().ifPresent(why -> warnings.add("The last backup failed. " + why));
+        saved.overdue(now)
+                .ifPresent(
+                        since ->
+                                warnings.add(
+                                        "No backup has succeeded since %s."
+                                                .formatted(since.truncatedTo(ChronoUnit.SECONDS))));
+        return warnings;
+    }
+
+    /** Returns a warning if the last public certificate order failed. */
+    static List<String> of(PublicOrderHistory orders) {
+        return orders.settings().flatMap(_ -> orders.attempts().failure()).stream()
+                .map(why -> "The last order of a public certificate failed. " + why)
+                .toList();
+    }
+
+    private static String clock(ClockJump jump, Optional<ClusterStatus> before) {
+        return before.stream()
+                .flatMap(s -> s.warnings().stream())
+                .filter(ClusterWarnings::isClock)
+                .findFirst()
+                .orElse(
+                        CLOCK
+                                + jump.why()
+                                + ": cluster time ignores it until it is corrected or confirmed.");
+    }
+
+    /** Computes fault tolerance from node states, which flap less than Raft's own view. */
+    private static FaultTolerance tolerance(
+            List<Resource<NodeSpec, NodeStatus>> nodes, QuorumView quorum) {
+        Map<String, Resource<NodeSpec, NodeStatus>> byId =
+                nodes.stream().collect(Collectors.toMap(Resource::id, Function.identity()));
+        return new FaultTolerance(
+                quorum.voters().stream()
+                        .map(m -> vote(Optional.ofNullable(byId.get(m.node()))))
+                        .toList());
+    }
+
+    private static FaultTolerance.Vote vote(Optional<Resource<NodeSpec, NodeStatus>> node) {
+        boolean lost =
+                node.flatMap(Resource::status)
+                        .filter(s -> s.state() == NodeStatus.State.LOST)
+                        .isPresent();
+        return new FaultTolerance.Vote(node.map(n -> n.spec().zone()).orElse(""), !lost);
+    }
+
+    private static String left(FaultTolerance tolerance) {
+        return "%d of %d votes are available: the cluster survives %s."
+                .formatted(
+                        tolerance.reached(),
+                        tolerance.votes().size(),
+                        tolerance.mayLose() == 0
+                                ? "no further loss"
+                                : "the loss of %d more".formatted(tolerance.mayLose()));
+    }
+
+    private static String zone(FaultTolerance tolerance, String zone) {
+        return "%d of %d votes are in zone '%s': losing that zone loses quorum."
+                .formatted(tolerance.in(zone), tolerance.votes().size(), zone);
+    }
+
+    private ClusterWarnings() {}
+}

@@ -1,0 +1,214 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.membership.SshConnectHandler;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.fleet.ClusterLinkHandler;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.MergePatch;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.fleet.UnlinkCluster;
+import dev.covey.master.elastic.ElasticClusterInput;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** REST endpoints for creating, reading, updating and deleting linked and elastic clusters. */
+public final class FleetEndpoints {
+
+    private static final String TAG = "clusters";
+    private static final String ALL = "/v1/clusters";
+    private static final String ONE = ALL + "/{name}/{id}";
+
+    private final CommandExecutor executor;
+    private final ClusterLinkHandler handler;
+    private final SshConnectHandler connectHandler;
+    private final ElasticClusterHandler elastic;
+
+    /** Creates the endpoints. */
+    public FleetEndpoints(
+            CommandExecutor executor, ClusterLinkHandler handler, SshConnectHandler connectHandler, ElasticClusterHandler elastic) {
+        this.executor = executor;
+        this.handler = handler;
+        this.connectHandler = connectHandler;
+        this.elastic = elastic;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Creates an elastic cluster (image), links an existing cluster"
+                                        + " (link), or creates a cluster on a server over SSH"
+                                        + " (server).",
+                                EndpointDoc.Payload.of(CreateClusterRequest.class),
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        this::add),
+                ApiEndpoint.live(
+                        ONE,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a cluster.", ClusterView.class),
+                        this::get),
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Updates an elastic cluster, or the name and labels of a linked"
+                                    + " one. Returns 202 and an operation if the change starts a"
+                                    + " rollout.",
+                                UpdateClusterRequest.class,
+                                ClusterView.class),
+                        this::change),
+                ApiEndpoint.queries(
+                        ONE + ":simulate",
+                        AccessLevel.VIEWER,
+                        new EndpointDoc(
+                                TAG,
+                                "Simulates autoscaling of an elastic cluster under a given load,"
+                                        + " optionally with different settings.",
+                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
+                                200,
+                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
+                        this::simulate),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(
+                                TAG,
+                                "Deletes an elastic cluster and its instances, or unlinks a linked"
+                                    + " cluster. An unlinked cluster keeps running and stays listed"
+                                    + " as archived, unless ?forget=true."),
+                        this::delete));
+    }
+
+    private ApiResponse add(ApiCall call) {
+        ObjectNode body = call.request().json();
+        if (body.has("image")) {
+            return elastic.create(call);
+        }
+
+        return body.has("server") ? connectHandler.bootstrapCluster(call) : handler.link(call);
+    }
+
+    private ApiResponse get(ApiCall call) {
+        String id = id(call);
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().require(Type.CLUSTER, id));
+    }
+
+    private boolean isElastic(ApiCall call) {
+        return executor.reader().local().require(Type.CLUSTER, id(call)).spec().elastic().isPresent();
+    }
+
+    private ApiResponse change(ApiCall call) {
+        if (isElastic(call)) {
+            return elastic.change(call, id(call));
+        }
+        var body = call.body(UpdateLinkedClusterRequest.class);
+        ChangeCluster change =
+                new ChangeCluster(
+                        id(call),
+                        call.ifMatch(),
+                        body.name(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        new LabelPatch(body.labels()));
+        return executor.change(call, change);
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        if (isElastic(call)) {
+            return elastic.delete(call, executor.reader().local().require(Type.CLUSTER, id(call)));
+        }
+        boolean forget = call.request().target().flag("forget");
+        if (call.request().target().flag("plan")) {
+            return ApiResponse.json(plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
+        }
+        return executor.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
+    }
+
+    private ApiResponse simulate(ApiCall call) {
+        if (!isElastic(call)) {
+            throw CommandPreconditions.conflict(
+                    "not_elastic", "Expected an elastic cluster, but this cluster is not elastic.");
+        }
+        return elastic.simulate(call, executor.reader().local().require(Type.CLUSTER, id(call)));
+    }
+
+    private static ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {
+        boolean archived = UnlinkCluster.linked(cluster).archived();
+        ObjectNode plan = Json.object();
+        ArrayNode removes = plan.putArray("removes");
+        if (forget) {
+            removes.addObject()
+                    .put("kind", cluster.kind().word())
+                    .put("id", cluster.id())
+                    .put("name", cluster.name());
+        }
+        ArrayNode effects = plan.putArray("effects");
+        effects.add("Its nodes, users and console keep running unchanged.");
+        if (!archived) {
+            effects.add(
+                    "This console discards its token and disconnects from it. Also delete the token"
+                            + " on that cluster with 'covey token delete'.");
+        }
+        effects.add(
+                forget
+                        ? "It is removed from the cluster list."
+                        : "It stays in the cluster list as archived.");
+        return plan;
+    }
+
+    /** Returns the cluster id from the path. Paths under the {@code self} alias have none. */
+    private static String id(ApiCall call) {
+        if (call.variable("name").equals("self")) {
+            throw HttpErrors.noSuchPath();
+        }
+        return call.variable("id");
+    }
+
+    /** The request to update the linked cluster. */
+    record UpdateLinkedClusterRequest(
+            Optional<String> name, Map<String, Optional<String>> labels) {}
+
+    /** Documents the three ways to add a cluster: with an image, a server or a link. */
+    @MergePatch
+    record CreateClusterRequest(
+            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticClusterInput settings,
+            @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
+            @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
+
+    /** Documents the fields that can change on any kind of cluster. */
+    record UpdateClusterRequest(
+            @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
+            @JsonUnwrapped ElasticClusterInput settings,
+            @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
+}

@@ -1,0 +1,211 @@
+package dev.covey.master.cluster;
+
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.model.AuditSpec;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.TokenSpec;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes expired resources and old history. Its keys are the words of kinds. Asserts what it
+ * deletes and nothing else, so that steady writes do not hold it up.
+ */
+public final class PruningController implements Controller {
+    private static final int MAX_AT_ONCE = 30;
+    private static final Duration OFTEN = Duration.ofMinutes(1);
+    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
+    private static final Duration OPERATIONS_LAST = Duration.ofDays(30);
+    private static final int MAX_OPERATIONS = 500;
+    private static final int MAX_ANONYMOUS_ROWS = 2_000;
+
+    /** Retention limits, by count and age, for kinds with time-ordered ids. */
+    private record Retention(int rows, Duration time) {}
+
+    private static final Map<Kind, Retention> TIMED =
+            Map.of(
+                    Kind.EVENT, new Retention(2_000, Duration.ofDays(30)),
+                    Kind.AUDIT, new Retention(10_000, Duration.ofDays(400)));
+    private static final Set<Kind> PRUNED =
+            Set.of(
+                    Kind.EVENT,
+                    Kind.AUDIT,
+                    Kind.SESSION,
+                    Kind.TOKEN,
+                    Kind.JOIN_STRING,
+                    Kind.OPERATION);
+
+    @Override
+    public String name() {
+        return "pruning";
+    }
+
+    /** Watches nothing; pruning runs periodically. */
+    @Override
+    public Set<String> inputs() {
+        return Set.of();
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Stream.concat(
+                        PRUNED.stream().map(ControllerOutput::removal),
+                        Stream.of(ControllerOutput.rows(SecretIndex.TOKEN.prefix())))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return PRUNED.stream().map(Kind::name).sorted().toList();
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return List.of();
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Kind kind = Kind.valueOf(key);
+        TransactionBuilder builder = context.newTransaction();
+        long gone =
+                TIMED.containsKey(kind)
+                        ? oldRows(kind, context, builder)
+                        : over(kind, context, builder);
+        String why = "%d %s expired".formatted(gone, kind.plural());
+        return gone < MAX_AT_ONCE
+                ? ReconcilePlan.of(builder, why).withRequeueAfter(OFTEN)
+                : ReconcilePlan.of(builder, why).withRequeueAfter(Duration.ofMillis(50));
+    }
+
+    private static long oldRows(Kind kind, ReconcileContext context, TransactionBuilder builder) {
+        Retention retention = TIMED.getOrDefault(kind, new Retention(0, Duration.ZERO));
+        Map<Boolean, List<StoreRow>> byAnonymous =
+                context.untrackedView().list(Key.specPrefix(kind)).stream()
+                        .collect(Collectors.partitioningBy(PruningController::isAnonymous));
+        String oldest = Key.specPrefix(kind) + id(context.time().minus(retention.time()));
+        List<StoreRow> gone =
+                Stream.concat(
+                                expired(
+                                        byAnonymous.getOrDefault(false, List.of()),
+                                        retention.rows(),
+                                        oldest),
+                                expired(
+                                        byAnonymous.getOrDefault(true, List.of()),
+                                        MAX_ANONYMOUS_ROWS,
+                                        oldest))
+                        .limit(MAX_AT_ONCE)
+                        .toList();
+        gone.forEach(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
+        return gone.size();
+    }
+
+    /** Failed logins have their own limit, so an attacker cannot flush the audit log. */
+    private static boolean isAnonymous(StoreRow row) {
+        return row.key().endsWith(AuditSpec.ANONYMOUS_ID_SUFFIX);
+    }
+
+    private static Stream<StoreRow> expired(List<StoreRow> rows, int most, String oldestKey) {
+        int surplus = Math.max(0, rows.size() - most);
+        return Stream.concat(
+                rows.stream().limit(surplus),
+                rows.stream().skip(surplus).takeWhile(r -> r.key().compareTo(oldestKey) < 0));
+    }
+
+    /** Ids of events and audit lines begin with their milliseconds in 12 hexadecimal digits. */
+    private static String id(Instant at) {
+        return String.format(Locale.ROOT, "%012x", Math.max(0, at.toEpochMilli()));
+    }
+
+    private static long over(Kind kind, ReconcileContext context, TransactionBuilder builder) {
+        Instant now = context.time();
+        Instant past = now.minus(KEPT_AFTER_EXPIRY);
+        return switch (kind) {
+            case SESSION ->
+                    delete(builder, context, Type.SESSION, s -> s.spec().expiresAt().isBefore(now));
+            case TOKEN -> tokens(builder, context, past);
+            case JOIN_STRING ->
+                    delete(builder, context, Type.JOIN_STRING, j -> isOver(j.spec(), past));
+            case OPERATION -> operations(builder, context);
+            default -> 0;
+        };
+    }
+
+    private static boolean isOver(JoinStringSpec string, Instant past) {
+        return string.expiresAt().isBefore(past);
+    }
+
+    private static long tokens(TransactionBuilder builder, ReconcileContext context, Instant past) {
+        List<Resource<TokenSpec, NoStatus>> gone =
+                over(
+                        context,
+                        Type.TOKEN,
+                        t -> t.spec().expiresAt().filter(past::isAfter).isPresent());
+        gone.forEach(t -> builder.delete(t).delete(SecretIndex.TOKEN.row(t.spec().tokenHash())));
+        return gone.size();
+    }
+
+    private static <S extends ResourceSpec, T extends ResourceStatus> long delete(
+            TransactionBuilder builder, ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
+        List<Resource<S, T>> gone = over(context, type, over);
+        gone.forEach(builder::delete);
+        return gone.size();
+    }
+
+    private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> over(
+            ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
+        return list(context, type).stream().filter(over).limit(MAX_AT_ONCE).toList();
+    }
+
+    private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
+            ReconcileContext context, Type<S, T> type) {
+        return new Resources(context.untrackedView()).list(type);
+    }
+
+    private static long operations(TransactionBuilder builder, ReconcileContext context) {
+        Instant past = context.time().minus(OPERATIONS_LAST);
+        List<Resource<OperationSpec, OperationStatus>> ended =
+                list(context, Type.OPERATION).stream()
+                        .filter(o -> o.status().filter(s -> s.state().ended()).isPresent())
+                        .sorted(Comparator.comparing(o -> o.meta().createdAt()))
+                        .toList();
+        int surplus = Math.max(0, ended.size() - MAX_OPERATIONS);
+        List<Resource<OperationSpec, OperationStatus>> gone =
+                Stream.concat(
+                                ended.stream().limit(surplus),
+                                ended.stream()
+                                        .skip(surplus)
+                                        .filter(o -> o.meta().createdAt().isBefore(past)))
+                        .limit(MAX_AT_ONCE)
+                        .toList();
+        gone.forEach(builder::delete);
+        return gone.size();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.covey.master.cluster;
+
+import dev.covey.model.HostPort;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.api.LiveState;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.store.LeadershipState;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** HTTP endpoints for health checks, Prometheus metrics and installing Covey on new servers. */
+public final class SystemEndpoints {
+
+    private static final String TAG = "system";
+    private static final String PACKAGES = "/package";
+    private static final String TEXT = "text/plain; charset=utf-8";
+
+    private final StoreReader reader;
+    private final LiveState live;
+    private final MasterMetricsExporter exporter;
+    private final PackageSource packages;
+    private final Supplier<HostPort> here;
+
+    /**
+     * Creates the endpoints.
+     *
+     * @param here this master's public HTTPS address
+     */
+    public SystemEndpoints(
+            StoreReader reader,
+            LiveState live,
+            MasterMetricsExporter exporter,
+            PackageSource packages,
+            Supplier<HostPort> here) {
+        this.reader = reader;
+        this.live = live;
+        this.exporter = exporter;
+        this.packages = packages;
+        this.here = here;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.reads(
+                        "/healthz",
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
+                        call -> ApiResponse.json(new HealthView("ok"))),
+                ApiEndpoint.reads(
+                        "/readyz",
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Reports whether this master is ready to serve requests.",
+                                ReadinessView.class),
+                        this::ready),
+                ApiEndpoint.reads(
+                        "/metrics",
+                        AccessLevel.NEARBY,
+                        EndpointDoc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
+                        call ->
+                                ApiResponse.of(
+                                        200,
+                                        MasterMetricsExporter.TYPE,
+                                        exporter.text().getBytes(StandardCharsets.UTF_8))),
+                ApiEndpoint.reads(
+                        "/install.sh",
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Returns the script that installs Covey on a new server.",
+                                TEXT),
+                        this::script),
+                archive("amd64"),
+                archive("arm64"));
+    }
+
+    private ApiEndpoint archive(String architecture) {
+        return ApiEndpoint.reads(
+                PACKAGES + "/covey-linux-" + architecture + ".tar.gz",
+                AccessLevel.PUBLIC,
+                EndpointDoc.reads(TAG, "Downloads the Covey package.", "application/gzip"),
+                call -> send(packages.archive(architecture)));
+    }
+
+    /** 200 on a master that can read and forward writes; with {@code active} on the active one. */
+    private ApiResponse ready(ApiCall call) {
+        LeadershipState state = live.leadership().leadershipState();
+        QuorumView view = live.quorum().view();
+        boolean quorum = reader.fresh().isPresent();
+        boolean ready =
+                call.request().target().flag("active") ? quorum && state.isActive() : quorum;
+        var body =
+                new ReadinessView(
+                        state.isActive() ? "active" : "standby",
+                        view.leader().orElse(""),
+                        quorum,
+                        state.role().name().toLowerCase(Locale.ROOT));
+        return ApiResponse.json(ready ? 200 : 503, body);
+    }
+
+    private ApiResponse script(ApiCall call) {
+        String script = packages.installScript("https://" + here.get() + PACKAGES);
+        return ApiResponse.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ApiResponse send(PackageSource.Archive archive) {
+        try {
+            long size = Files.size(archive.file());
+            return ApiResponse.stream("application/gzip", out -> copy(archive, out))
+                    .with("Content-Length", String.valueOf(size))
+                    .with("ETag", "\"" + archive.sha256() + "\"");
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "package_missing",
+                            "Expected the Covey package, but it cannot be read. Check this master's"
+                                    + " disk."));
+        }
+    }
+
+    private static void copy(PackageSource.Archive archive, OutputStream out) throws IOException {
+        Files.copy(archive.file(), out);
+    }
+
+    /** The response of a live process. */
+    record HealthView(String status) {}
+
+    /** Whether this master can serve; its role is active or standby. */
+    record ReadinessView(String role, String active, boolean quorum, String member) {}
+}

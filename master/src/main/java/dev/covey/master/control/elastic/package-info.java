@@ -1,7 +1,0 @@
-/**
- * Reconciles elastic clusters: scales and replaces their instances and places their load balancers.
- */
-@NullMarked
-package dev.covey.master.control.elastic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.ResourceMeta;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Creates an elastic cluster and an operation that waits for its instances to become healthy.
+ *
+ * @param cluster id that it will have
+ * @param operation id that the operation will have
+ * @param fields of {@link ElasticClusterInput}; what is absent has its default
+ * @param secrets environment and user data
+ */
+public record CreateElasticCluster(
+        String cluster,
+        String operation,
+        String name,
+        ObjectNode fields,
+        ElasticSecrets secrets,
+        StoreSealer seals)
+        implements Command {
+
+    /** The type of the operation. */
+    public static final String TYPE = "cluster-rollout";
+
+    /** The parameter that holds the cluster's id. */
+    public static final String CLUSTER = "cluster";
+
+    /** The parameter that holds the version to wait for. */
+    public static final String VERSION = "version";
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public String action() {
+        return "cluster.create";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        String row = new Key(Kind.CLUSTER, cluster).specRow();
+        ElasticSpec spec =
+                ElasticClusterInput.DEFAULTS
+                        .merged(fields)
+                        .spec(
+                                context.resources(),
+                                secrets.after(Optional.empty(), row, seals),
+                                Optional.empty());
+        ListenerPortCheck.mustBeFree(context.resources(), cluster, spec, false);
+        TransactionBuilder builder = rolloutOperation(operation, name, cluster, spec).plan(context).builder();
+        builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
+                .create(ResourceMeta.first(cluster, name, context.now()), new ElasticClusterSpec(spec));
+        return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), "name " + name);
+    }
+
+    /** Returns the command that starts the rollout operation. */
+    static StartOperation rolloutOperation(
+            String operation, String name, String cluster, ElasticSpec spec) {
+        return new StartOperation(
+                operation,
+                TYPE,
+                name,
+                Map.of(CLUSTER, cluster, VERSION, String.valueOf(spec.version())));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.OptionalLong;
+
+/**
+ * Deletes an elastic cluster. Its instances and load balancers follow a moment later.
+ *
+ * @param cluster id
+ * @param revision the expected revision, if any
+ */
+public record DeleteElasticCluster(String cluster, OptionalLong revision) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "delete";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
+        TransactionBuilder builder = context.newTransaction().delete(old);
+        context.resources().list(Type.DOMAIN).stream()
+                .filter(domain -> domain.spec().cluster().equals(cluster))
+                .forEach(builder::delete);
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
+    }
+}

@@ -1,0 +1,271 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.openstack.CloudResourceValidator;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.openstack.StackEffectHandler;
+import dev.covey.master.elastic.autoscaler.ScalingSimulation;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.CloudSpec;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
+public final class ElasticClusterHandler {
+
+    private static final String WORKERS = "workers";
+    private static final String OPENSTACK = "openstack";
+
+    /** Request fields that are handled separately from the cluster's settings. */
+    private static final List<String> SEPARATE_FIELDS =
+            List.of("name", "environment", "userData", "labels", "provider");
+
+    /** Fields that name a resource that must exist in the cloud. */
+    private static final List<String> CLOUD_RESOURCE_FIELDS =
+            List.of("image", "flavor", "keypair", "backendNetwork");
+
+    private static final int MAX_DEMANDS = 1_000;
+    private static final int MAX_MINUTES = 7 * 24 * 60;
+    private static final int MAX_WORK = 100_000_000;
+
+    private final CommandExecutor executor;
+    private final StoreSealer seals;
+    private final StackEffectHandler keeper;
+    private final IdGenerator ids;
+
+    /** Creates the handler. */
+    public ElasticClusterHandler(CommandExecutor executor, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+        this.executor = executor;
+        this.seals = seals;
+        this.keeper = keeper;
+        this.ids = ids;
+    }
+
+    public ApiResponse create(ApiCall call) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        String name = body.name().orElse("");
+        FieldChecks.name("name", name);
+        ObjectNode form = form(json);
+        cloud(body)
+                .ifPresent(
+                        cloud -> {
+                            form.put("cloud", cloud.id());
+                            check(cloud, form);
+                        });
+        return executor.accept(
+                call, new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
+    }
+
+    private static ElasticSecrets secrets(ElasticIdentityRequest body) {
+        return new ElasticSecrets(body.environment(), body.userData());
+    }
+
+    /**
+     * Returns the target cloud, or empty for workers. The name is optional if there is only one
+     * cloud.
+     */
+    private Optional<Resource<CloudSpec, NoStatus>> cloud(ElasticIdentityRequest body) {
+        Optional<String> name = body.cloud().filter(text -> !text.isEmpty());
+        String provider = body.provider().orElse(name.isPresent() ? OPENSTACK : WORKERS);
+        FieldChecks.that(
+                provider.equals(OPENSTACK) || (provider.equals(WORKERS) && name.isEmpty()),
+                "provider",
+                name.isPresent() ? OPENSTACK + " for a cloud" : WORKERS + " or " + OPENSTACK,
+                provider);
+        if (provider.equals(WORKERS)) {
+            return Optional.empty();
+        }
+        Resources resources = executor.reader().local();
+        List<Resource<CloudSpec, NoStatus>> all = resources.list(Type.CLOUD);
+        FieldChecks.that(
+                name.isPresent() || all.size() == 1,
+                "cloud",
+                "a cloud's name: there are " + all.size(),
+                "none");
+        return Optional.of(name.map(n -> resources.find(Type.CLOUD, n)).orElseGet(all::getFirst));
+    }
+
+    /** Checks that the named cloud resources exist; Heat would take minutes to report it. */
+    private void check(Resource<CloudSpec, NoStatus> cloud, ObjectNode form) {
+        CloudResourceValidator validator = new CloudResourceValidator(keeper.inventory(cloud));
+        for (String field : CLOUD_RESOURCE_FIELDS) {
+            validator.check(field, form.path(field).asString(""));
+        }
+    }
+
+    public ApiResponse change(ApiCall call, String cluster) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
+        ObjectNode form = form(json);
+        Resources resources = executor.reader().local();
+        resources.require(Type.CLUSTER, cluster)
+                .spec()
+                .elastic()
+                .filter(ElasticSpec::runsInCloud)
+                .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
+                .map(elastic -> elastic.member().setting().cloud())
+                .ifPresent(cloud -> check(resources.require(Type.CLOUD, cloud), form));
+        CommandResult result =
+                executor.execute(
+                        call,
+                        new ChangeElasticCluster(
+                                cluster,
+                                call.ifMatch(),
+                                ids.id(),
+                                body.name(),
+                                form,
+                                secrets(body),
+                                new LabelPatch(body.labels()),
+                                seals));
+        boolean started = result.subject().filter(s -> s.kind() == Kind.OPERATION).isPresent();
+        return executor.respond(started ? 202 : 200, call, result);
+    }
+
+    private static ObjectNode form(ObjectNode json) {
+        ObjectNode form = json.deepCopy();
+        form.remove(SEPARATE_FIELDS);
+        return form;
+    }
+
+    public ApiResponse delete(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
+        return call.request().target().flag("plan")
+                ? ApiResponse.json(plan(cluster))
+                : executor.finish(call, new DeleteElasticCluster(cluster.id(), call.ifMatch()));
+    }
+
+    /** Simulates the autoscaler under a load that the caller supplies. */
+    public ApiResponse simulate(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
+        ObjectNode json = call.request().json();
+        var body = RequestBinder.readPart(json, SimulatedLoadRequest.class);
+        List<ScalingSimulation.Demand> load =
+                body.load().stream()
+                        .map(ElasticClusterHandler::demand)
+                        .sorted(Comparator.comparing(ScalingSimulation.Demand::from))
+                        .toList();
+        FieldChecks.that(!load.isEmpty(), "load", "at least one entry", "none");
+        FieldChecks.maxCount("load", load.size(), MAX_DEMANDS);
+        long minutes = body.minutes().orElse(60);
+        ObjectNode form = form(json);
+        form.remove(List.of("load", "minutes"));
+        ScalingPolicy policy = ChangeElasticCluster.previewScale(cluster.spec().elastic().orElseThrow(), form);
+        var changes =
+                new ScalingSimulation(policy)
+                        .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
+                                .map(
+                                        each ->
+                                                new SizeChange(
+                                                        each.at().toSeconds(),
+                                                        each.size(),
+                                                        each.why()))
+                                .toList();
+        return ApiResponse.json(new SimulationView(policy.least(), changes));
+    }
+
+    private static ScalingSimulation.Demand demand(LoadStepRequest json) {
+        ScalingSimulation.Demand demand =
+                new ScalingSimulation.Demand(Duration.ofMinutes(json.minute()), json.work());
+        FieldChecks.that(
+                demand.work() >= 0 && demand.work() <= MAX_WORK,
+                "load.work",
+                "a number from 0 to " + MAX_WORK,
+                demand.work());
+        return demand;
+    }
+
+    private ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster) {
+        ObjectNode plan = Json.object();
+        ArrayNode removes = plan.putArray("removes");
+        removed(removes, cluster);
+        executor.reader().local().list(Type.INSTANCE).stream()
+                .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
+                .forEach(i -> removed(removes, i));
+        ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
+        String entrance =
+                elastic.runsInCloud()
+                        ? "Its cloud stack is deleted, including its address and DNS name."
+                        : elastic.usesWorkerBalancers()
+                                ? "Port %d is released on the workers that load-balance it."
+                                        .formatted(elastic.entrance().port().orElseThrow())
+                                : "Users are served by the other workers of its route.";
+        plan.putArray("effects")
+                .add("Its instances are stopped and their disks are deleted.")
+                .add(entrance);
+        return plan;
+    }
+
+    private static Optional<String> owner(InstanceSpec instance) {
+        return instance.owner().map(InstanceSpec.Owner::cluster);
+    }
+
+    private static void removed(ArrayNode removes, Resource<?, ?> resource) {
+        removes.addObject()
+                .put("kind", resource.kind().word())
+                .put("id", resource.id())
+                .put("name", resource.name());
+    }
+
+    /**
+     * The load step in a request.
+     *
+     * @param work Requests a second or connections in total; for CPU, the number of fully busy
+     *     instances.
+     */
+    record LoadStepRequest(@IntRange(min = 0, max = MAX_MINUTES) int minute, double work) {}
+
+    /** The request fields that are not merged into the {@link ElasticClusterInput}. */
+    public record ElasticIdentityRequest(
+            Optional<String> name,
+            Map<String, Optional<String>> labels,
+            Map<String, Optional<String>> environment,
+            Optional<String> userData,
+            Optional<String> cloud,
+            Optional<String> provider) {}
+
+    /**
+     * The simulated load in a request.
+     *
+     * @param minutes Length of the simulation; default: 60.
+     */
+    record SimulatedLoadRequest(
+            List<LoadStepRequest> load,
+            @IntRange(min = 1, max = MAX_MINUTES) Optional<Integer> minutes) {}
+
+    /** The load to simulate, and the settings to try. */
+    public record SimulateScalingRequest(
+            @JsonUnwrapped SimulatedLoadRequest load, @JsonUnwrapped ElasticClusterInput settings) {}
+
+    /**
+     * The initial size and the changes in a simulation.
+     *
+     * @param size Initial number of instances.
+     */
+    public record SimulationView(int size, List<SizeChange> changes) {}
+
+    /** One scaling decision. */
+    record SizeChange(long seconds, int size, String why) {}
+}

@@ -1,0 +1,358 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.instances.InstanceAccessInput;
+import dev.covey.master.instances.ImageChecks;
+import dev.covey.master.platform.http.MergePatch;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.ClientPolicy;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.CloudSpec;
+import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.ElasticSpec.ListenerSpec;
+import dev.covey.model.ElasticSpec.Rollout;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The user-facing settings of an elastic cluster, without secrets. An update is a merge patch (RFC
+ * 7396) of these fields; a creation patches the defaults.
+ *
+ * @param cloud id or name of the cloud that it runs in; empty for the cluster's own workers
+ * @param image id or name
+ * @param flavor id or name
+ * @param backendNetwork that its instances are in; empty for none, in a cloud for its usual one
+ * @param keypair whose key can log in to them; of the cloud if it runs there
+ * @param maxSize 0 for the same as {@code minSize}
+ * @param scaleBy as {@link ScalingPolicy#scaleBy}
+ * @param fixedSize a fixed instance count; 0 to autoscale
+ * @param dnsName see {@link ElasticSpec}
+ * @param bastionImage id or name; empty for that of the others
+ * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
+ * @param masquerade and {@code blockTorrents} of these inbounds
+ * @param schedules as {@link dev.covey.model.ScalingWindow} writes them
+ * @param instancePort 0 for the same as {@code port}
+ */
+@MergePatch
+public record ElasticClusterInput(
+        String cloud,
+        String image,
+        String flavor,
+        String backendNetwork,
+        String keypair,
+        List<String> capabilities,
+        int maxProcesses,
+        List<String> command,
+        String zone,
+        int minSize,
+        int maxSize,
+        double scaleOutThreshold,
+        double scaleInThreshold,
+        String scaleBy,
+        int fixedSize,
+        List<String> schedules,
+        int port,
+        int instancePort,
+        String protocol,
+        String healthPath,
+        int tlsPort,
+        boolean onlyTls,
+        int drainSeconds,
+        int requestTimeoutSeconds,
+        int maxConnectionsPerClient,
+        List<String> trustedProxies,
+        String dnsName,
+        boolean createBastion,
+        String bastionImage,
+        int bastionPort,
+        String vpnRoute,
+        String masquerade,
+        boolean blockTorrents,
+        RolloutInput rollout,
+        boolean rebalance) {
+
+    /** The rollout settings. */
+    @MergePatch
+    record RolloutInput(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
+
+    /** The default settings. */
+    static final ElasticClusterInput DEFAULTS =
+            new ElasticClusterInput(
+                    "",
+                    "",
+                    "",
+                    "",
+                    "",
+                    List.of(),
+                    ContainerPrivileges.DEFAULT.maxProcesses(),
+                    List.of(),
+                    "",
+                    1,
+                    0,
+                    0.7,
+                    0.2,
+                    "cpu",
+                    0,
+                    List.of(),
+                    0,
+                    0,
+                    "http",
+                    "",
+                    ListenerSpec.TLS,
+                    false,
+                    60,
+                    ClientPolicy.DEFAULT.requestTimeoutSeconds(),
+                    ClientPolicy.DEFAULT.maxConnectionsPerClient(),
+                    ClientPolicy.DEFAULT.trustedProxies(),
+                    "",
+                    false,
+                    "",
+                    0,
+                    "",
+                    "",
+                    false,
+                    new RolloutInput("lazy", 1, 10, 0, 0),
+                    true);
+
+    /** Returns the settings of an existing cluster. */
+    static ElasticClusterInput of(ElasticSpec spec) {
+        InstanceSpec member = spec.member();
+        return new ElasticClusterInput(
+                member.setting().cloud(),
+                member.image(),
+                member.flavor(),
+                member.setting().network(),
+                member.setting().keypair(),
+                member.setting().privileges().capabilities(),
+                member.setting().privileges().maxProcesses(),
+                spec.vpn().isPresent()
+                        ? List.of()
+                        : member.container().map(ContainerSpec::command).orElse(List.of()),
+                member.container().map(container -> container.wish().zone()).orElse(""),
+                spec.scale().least(),
+                spec.scale().most(),
+                spec.scale().growAbove(),
+                spec.scale().shrinkBelow(),
+                spec.scale().scaleBy(),
+                spec.scale().fixed(),
+                spec.scale().periods(),
+                spec.entrance().port().orElse(0),
+                spec.entrance().inside().orElse(0),
+                EnumNames.of(spec.entrance().protocol()),
+                spec.entrance().healthPath(),
+                spec.entrance().tlsPort(),
+                spec.entrance().onlyTls(),
+                spec.entrance().drainSeconds(),
+                spec.entrance().clients().requestTimeoutSeconds(),
+                spec.entrance().clients().maxConnectionsPerClient(),
+                spec.entrance().clients().trustedProxies(),
+                spec.dnsName(),
+                spec.bastion().isPresent(),
+                spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
+                spec.bastion().map(bastion -> bastion.port().orElse(0)).orElse(0),
+                spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
+                spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
+                spec.vpn().map(ElasticSpec.Vpn::blockTorrents).orElse(false),
+                new RolloutInput(
+                        EnumNames.of(spec.rollout().mode()),
+                        spec.rollout().surge(),
+                        spec.rollout().readySeconds(),
+                        spec.rollout().canary(),
+                        spec.rollout().unavailable()),
+                spec.rollout().rebalance());
+    }
+
+    /** Applies a merge patch. Setting the rollout mode resets the canary count. */
+    ElasticClusterInput merged(ObjectNode patch) {
+        ObjectNode whole = Json.tree(this);
+        patch.forEachEntry(
+                (name, value) -> {
+                    if (value instanceof ObjectNode inner
+                            && whole.get(name) instanceof ObjectNode there) {
+                        if (inner.has("mode")) {
+                            there.put("canary", 0);
+                        }
+                        there.setAll(inner);
+                    } else if (!value.isNull()) {
+                        whole.set(name, value);
+                    } else {
+                        whole.set(name, Json.tree(DEFAULTS).get(name));
+                    }
+                });
+        return Json.readStrict(whole, ElasticClusterInput.class);
+    }
+
+    /**
+     * Converts the settings to a spec.
+     *
+     * @param before the previous spec, whose version is kept if the instance template is unchanged
+     */
+    ElasticSpec spec(
+            Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
+        InstanceSpec member =
+                cloud.isEmpty()
+                        ? onWorkers(resources, secrets)
+                        : inCloud(resources, secrets, before);
+        int version = before.map(b -> b.version() + (b.member().equals(member) ? 0 : 1)).orElse(1);
+        return new ElasticSpec(
+                member,
+                version,
+                scale(),
+                new ListenerSpec(
+                        usedPort(),
+                        instancePort == 0 ? usedPort() : OptionalInt.of(instancePort),
+                        EnumNames.parse("protocol", protocol, ListenerSpec.Protocol.class),
+                        healthPath,
+                        tlsPort,
+                        onlyTls,
+                        drainSeconds,
+                        clients()),
+                new Rollout(
+                        EnumNames.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
+                        rollout.maxSurge(),
+                        rollout.minReady(),
+                        rollout.canary(),
+                        rollout.maxUnavailable(),
+                        rebalance),
+                dnsName,
+                bastion(resources, member),
+                vpn(resources));
+    }
+
+    private ClientPolicy clients() {
+        ClientPolicy clients =
+                new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
+        FieldChecks.that(
+                clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
+                cloud.isEmpty() ? "vpnRoute" : "cloud",
+                "none with requestTimeoutSeconds, maxConnectionsPerClient or trustedProxies, which"
+                        + " apply to load balancers on workers",
+                "one");
+        return clients;
+    }
+
+    private Optional<ElasticSpec.Vpn> vpn(Resources resources) {
+        if (vpnRoute.isEmpty()) {
+            return Optional.empty();
+        }
+        FieldChecks.that(scaleBy.equals("cpu"), "scaleBy", "cpu with vpnRoute", scaleBy);
+        FieldChecks.that(command.isEmpty(), "command", "none with vpnRoute", "one");
+        return Optional.of(
+                new ElasticSpec.Vpn(
+                        resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
+    }
+
+    private Optional<ElasticSpec.Bastion> bastion(Resources resources, InstanceSpec member) {
+        if (!createBastion) {
+            return Optional.empty();
+        }
+        if (member.runsInCloud()) {
+            FieldChecks.that(
+                    !resources
+                            .require(Type.CLOUD, member.setting().cloud())
+                            .spec()
+                            .publicNetwork()
+                            .isEmpty(),
+                    "createBastion",
+                    "false in a cloud that was added without a public network",
+                    true);
+        }
+        String image =
+                bastionImage.isEmpty()
+                        ? member.image()
+                        : member.runsInCloud()
+                                ? bastionImage
+                                : ImageChecks.requireComplete(resources, bastionImage).id();
+        return Optional.of(
+                new ElasticSpec.Bastion(
+                        image,
+                        bastionPort == 0 ? OptionalInt.empty() : OptionalInt.of(bastionPort)));
+    }
+
+    /** VPN clusters have no load balancer, so their port is a placeholder. */
+    private OptionalInt usedPort() {
+        return port == 0 && !vpnRoute.isEmpty() ? OptionalInt.empty() : OptionalInt.of(port);
+    }
+
+    /** Returns the scaling settings. */
+    ScalingPolicy scale() {
+        return ScalingPolicy.of(
+                minSize,
+                maxSize == 0 ? minSize : maxSize,
+                scaleOutThreshold,
+                scaleInThreshold,
+                scaleBy,
+                fixedSize,
+                schedules);
+    }
+
+    private InstanceSpec onWorkers(Resources resources, ElasticSecrets.SealedSecrets secrets) {
+        return new ContainerSpec(
+                ImageChecks.requireComplete(resources, image).id(),
+                resources.find(Type.FLAVOR, flavor).id(),
+                true,
+                vpnRoute.isEmpty() ? command : ElasticWorkerSetup.COMMAND,
+                secrets.environment(),
+                List.of(),
+                new InstanceSpec.Placement("", zone, "", ""),
+                InstanceClass.REPLICA,
+                new InstanceAccessInput(
+                                backendNetwork,
+                                keypair,
+                                new ContainerPrivileges(capabilities, maxProcesses))
+                        .setting(resources, secrets.userData()));
+    }
+
+    private InstanceSpec inCloud(
+            Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
+        Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
+        FieldChecks.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
+        FieldChecks.that(
+                secrets.environment().isEmpty(),
+                "environment",
+                "none in a cloud: use userData",
+                "one");
+        FieldChecks.that(zone.isEmpty(), "zone", "none in a cloud", zone);
+        FieldChecks.that(capabilities.isEmpty(), "capabilities", "none in a cloud", "some");
+        FieldChecks.that(
+                maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(),
+                "maxProcesses",
+                "none in a cloud",
+                maxProcesses);
+        FieldChecks.that(
+                maxSize == 0 || maxSize == minSize || !scaleBy.startsWith("requests:"),
+                "scaleBy",
+                "cpu or connections:N in a cloud, whose load balancer does not count requests",
+                scaleBy);
+        FieldChecks.that(
+                vpnRoute.isEmpty() || secrets.userData().isEmpty(),
+                "userData",
+                "none with vpnRoute in a cloud",
+                "some");
+        return new CloudServerSpec(
+                image,
+                flavor,
+                new LaunchSettings(
+                        where.id(),
+                        backendNetwork.isEmpty() ? where.spec().network() : backendNetwork,
+                        "",
+                        keypair,
+                        secrets.userData(),
+                        ContainerPrivileges.DEFAULT,
+                        CpuReportingPolicy.choose(this, secrets.userData(), before)));
+    }
+}

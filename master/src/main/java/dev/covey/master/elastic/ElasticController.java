@@ -1,0 +1,167 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.certificates.DomainAccount;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Creates and deletes the instances and load balancers of elastic clusters. Keyed by cluster id; a
+ * key remains until all owned resources are deleted.
+ */
+public final class ElasticController implements Controller {
+
+    private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SOON = Duration.ofMillis(1);
+    private static final int MAX_AT_ONCE = 20;
+
+    private final InstanceLoadSource loads;
+
+    /** Creates a controller that scales on the given load metrics. */
+    public ElasticController(InstanceLoadSource loads) {
+        this.loads = loads;
+    }
+
+    @Override
+    public String name() {
+        return "elastic";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.CLUSTER),
+                Key.specPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.DOMAIN),
+                Key.statusPrefix(Kind.INBOUND),
+                DomainAccount.ROW,
+                Key.statusPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.NODE),
+                ObservedNode.PREFIX,
+                ObservedBalancer.PREFIX,
+                ObservedStack.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(
+                ControllerOutput.creation(Kind.INSTANCE),
+                ControllerOutput.removal(Kind.INSTANCE),
+                // Only to roll back a failed update.
+                ControllerOutput.rows(Key.specPrefix(Kind.CLUSTER)),
+                ControllerOutput.rows(Key.specPrefix(Kind.LOAD_BALANCER)),
+                ControllerOutput.rows(ElasticState.PREFIX));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        Set<String> keys = new TreeSet<>();
+        view.list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
+        new Resources(view)
+                .list(Type.CLUSTER).stream()
+                        .filter(c -> c.spec().elastic().isPresent())
+                        .forEach(c -> keys.add(c.id()));
+        return keys;
+    }
+
+    /** Elastic clusters compete for workers and ports, so most changes requeue all of them. */
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return change.key().startsWith(Key.specPrefix(Kind.CLUSTER))
+                ? List.of(change.id())
+                : view.list(ElasticState.PREFIX).stream().map(StoreRow::id).toList();
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
+                context.resources().get(Type.CLUSTER, key);
+        // Each write has a condition on its own row, so reads need no conditions.
+        Resources resources = new Resources(context.untrackedView());
+        OwnedResources all = OwnedResources.of(resources, key);
+        if (cluster.isEmpty() || cluster.get().spec().elastic().isEmpty()) {
+            return deleteOwned(key, all, context);
+        }
+        TransactionBuilder builder = context.newTransaction();
+        new BastionPlanner(cluster.get(), all, resources, context).reconcile(builder);
+        return new ElasticReconciler(cluster.get(), all, resources, context, loads, builder)
+                .plan(MAX_AT_ONCE)
+                .withRequeueAfter(RESYNC_INTERVAL);
+    }
+
+    /** Deletes the resources of a deleted cluster. */
+    private static ReconcilePlan deleteOwned(String key, OwnedResources all, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        all.balancers().forEach(builder::delete);
+        all.bastions().forEach(builder::delete);
+        all.members().stream().limit(MAX_AT_ONCE).forEach(builder::delete);
+        if (all.members().size() > MAX_AT_ONCE) {
+            return ReconcilePlan.of(builder, "deleting instances").withRequeueAfter(SOON);
+        }
+        context
+                .untrackedView()
+                .get(ElasticState.row(key))
+                .ifPresent(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
+        return ReconcilePlan.of(builder, "the cluster is gone");
+    }
+
+    /**
+     * The resources that an elastic cluster owns.
+     *
+     * @param instances all instances, whatever their owner
+     * @param members this cluster's instances, without bastions
+     */
+    record OwnedResources(
+            List<Resource<InstanceSpec, InstanceStatus>> instances,
+            List<Resource<InstanceSpec, InstanceStatus>> members,
+            List<Resource<InstanceSpec, InstanceStatus>> bastions,
+            List<Resource<LoadBalancerSpec, NoStatus>> balancers) {
+
+        static OwnedResources of(Resources resources, String cluster) {
+            List<Resource<InstanceSpec, InstanceStatus>> instances = resources.list(Type.INSTANCE);
+            return new OwnedResources(
+                    instances,
+                    of(instances, owner -> owner.cluster().equals(cluster) && !owner.isBastion()),
+                    of(instances, owner -> owner.cluster().equals(cluster) && owner.isBastion()),
+                    resources.list(Type.LOAD_BALANCER).stream()
+                            .filter(b -> b.spec().cluster().equals(cluster))
+                            .toList());
+        }
+
+        private static List<Resource<InstanceSpec, InstanceStatus>> of(
+                List<Resource<InstanceSpec, InstanceStatus>> instances,
+                Predicate<InstanceSpec.Owner> owner) {
+            return instances.stream()
+                    .filter(instance -> instance.spec().owner().filter(owner).isPresent())
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.elastic.state.ElasticState.Seen;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An instance of an elastic cluster at this moment.
+ *
+ * @param id of the instance
+ * @param version of what it was made of
+ * @param createdAt when
+ * @param leaving since when it gets no new connections, if it is to go
+ * @param displaced whether it must be replaced whatever the roll-out mode, as on a drained worker
+ * @param scaleInProtected whether somebody wants it to stay when there are to be fewer
+ * @param idle whether no load balancer has a connection to it that it knows of
+ * @param worker id of its worker or cloud; empty while it has none
+ */
+record ElasticMember(
+        String id,
+        int version,
+        Instant createdAt,
+        Seen seen,
+        Optional<Instant> leaving,
+        boolean displaced,
+        boolean scaleInProtected,
+        boolean idle,
+        String worker) {
+
+    ElasticMember asDisplaced() {
+        return new ElasticMember(id, version, createdAt, seen, leaving, true, scaleInProtected, idle, worker);
+    }
+
+    boolean stays() {
+        return leaving.isEmpty();
+    }
+
+    boolean isHealthy() {
+        return seen.presence() == Presence.ANSWERING;
+    }
+
+    /** Returns whether the instance has been in this state for at least {@code time}. */
+    boolean hasBeen(Presence presence, Duration time, Instant now) {
+        return seen.presence() == presence && !now.isBefore(seen.since().plus(time));
+    }
+}

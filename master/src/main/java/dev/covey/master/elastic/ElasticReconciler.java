@@ -1,0 +1,349 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.elastic.ElasticController.OwnedResources;
+import dev.covey.master.instances.IpAddressAllocator;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ElasticState.Version;
+import dev.covey.master.elastic.state.SpreadState;
+import dev.covey.master.elastic.autoscaler.Autoscaler;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans one reconciliation of an elastic cluster. Used once. */
+final class ElasticReconciler {
+
+    private static final int MAX_BASE = 56;
+
+    /** An instance that is unhealthy for this long is replaced. */
+    private static final Duration UNHEALTHY_TIMEOUT = Duration.ofMinutes(2);
+
+    /** Cloud servers get longer, because they must boot and initialize first. */
+    private static final Duration CLOUD_UNHEALTHY_TIMEOUT = Duration.ofMinutes(10);
+
+    private final Resource<ClusterSpec, ClusterStatus> cluster;
+    private final ElasticSpec spec;
+    private final OwnedResources all;
+    private final Resources resources;
+    private final ReconcileContext context;
+    private final InstanceLoadSource loads;
+    private final TransactionBuilder builder;
+
+    ElasticReconciler(
+            Resource<ClusterSpec, ClusterStatus> cluster,
+            OwnedResources all,
+            Resources resources,
+            ReconcileContext context,
+            InstanceLoadSource loads,
+            TransactionBuilder builder) {
+        this.cluster = cluster;
+        this.spec = cluster.spec().elastic().orElseThrow();
+        this.all = all;
+        this.resources = resources;
+        this.context = context;
+        this.loads = loads;
+        this.builder = builder;
+    }
+
+    /** Returns a plan that creates and deletes at most {@code most} instances each. */
+    ReconcilePlan plan(int most) {
+
+        ElasticState before =
+                ElasticState.of(resources.view(), cluster.id())
+                        .orElseGet(() -> ElasticState.first(spec.scale().least()));
+        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
+        List<ElasticMember> members = observedMembers.members();
+        if (hasFailed(before, members)) {
+            return rollBack(before);
+        }
+        ElasticState sized = before.sized(size(before, members));
+        int refused = before.refused() > spec.version() ? before.refused() : 0;
+        Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
+        Version wanted = new Version(spec.version(), spec.member());
+        SpreadRebalancer.Result spread =
+                new SpreadRebalancer(resources, spec, members, unhealthyTimeout(), context.time())
+                        .next(before.spread(), sized.size());
+        ReplicaPlanner.Steps steps = steps(sized.size(), members, refused, spread.state());
+        Set<String> removed =
+                steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
+        all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
+        int fresh = Math.min(steps.make(), most);
+        int again = Math.min(steps.again(), most - fresh);
+        int last = createInstances(fresh, wanted, before.last());
+        last = createInstances(again, before.proven().orElse(wanted), last);
+        Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
+        boolean reached =
+                !spec.usesWorkerBalancers()
+                        || new LoadBalancerPlanner(cluster, resources, all, context, builder)
+                                .reconcile(spec.entrance(), leaving.keySet(), removed);
+        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(spec, sized.size(), wanted.number(), members);
+        List<String> warnings =
+                Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
+                        .flatMap(Optional::stream)
+                        .toList();
+        ElasticState after =
+                new ElasticState(
+                        sized.size(),
+                        sized.decisions(),
+                        last,
+                        statusBuilder.isDone() ? Optional.of(wanted) : before.proven(),
+                        refused,
+                        leaving,
+                        seen(members, removed),
+                        reached
+                                ? statusBuilder.status(warnings, all, observedMembers.fault())
+                                : statusBuilder.withoutLoadBalancer(),
+                        statusBuilder.healthyCount(),
+                        refusal,
+                        spread.state());
+        return save(before, after);
+    }
+
+    private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
+        Duration drain = Duration.ofSeconds(spec.entrance().drainSeconds());
+        Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
+        return new ReplicaPlanner(
+                        size,
+                        spec.version(),
+                        spec.rollout(),
+                        drain,
+                        unhealthyTimeout(),
+                        context.time(),
+                        resources)
+                .next(members.stream().map(m -> mustGo.test(m) ? m.asDisplaced() : m).toList());
+    }
+
+    /**
+     * Makes the last proven version the wanted one. The next pass replaces the failed instances.
+     */
+    private ReconcilePlan rollBack(ElasticState before) {
+        Version proven = before.proven().orElseThrow();
+        String message = RollbackNotice.message(resources, spec, proven.member(), all.members());
+        builder.update(
+                cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
+        event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
+        return save(
+                before,
+                before.rolledBack(
+                        spec.version(), new ElasticState.Refusal(context.time(), message)));
+    }
+
+    private ReconcilePlan save(ElasticState before, ElasticState after) {
+        Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
+        if (row.isEmpty() || !after.equals(before)) {
+            builder.expect(ElasticState.row(cluster.id()), row.map(StoreRow::modRevision).orElse(0L));
+            builder.put(after.put(cluster.id()));
+            emitEvents(before, after);
+        }
+        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.answering(), after.size()));
+    }
+
+    private ElasticState.Decision size(ElasticState before, List<ElasticMember> members) {
+        ScalingPolicy policy = spec.scale().at(context.time());
+        Map<String, List<List<InstanceLoadSource.Point>>> points = new HashMap<>();
+        Map<String, List<InstanceLoadSource.Point>> waits = new HashMap<>();
+        for (Resource<InstanceSpec, InstanceStatus> member : all.members()) {
+            String node = member.status().map(InstanceStatus::node).orElse("");
+            waits.put(member.id(), loads.waiting(node, member.id()));
+            String which = isNode() ? "" : member.id();
+            points.put(
+                    member.id(),
+                    metricSources(member).map(place -> loads.of(place, which, policy.measure())).toList());
+        }
+        Autoscaler.Decision decision =
+                new Autoscaler(policy)
+                        .decide(
+                                before.size(),
+                                LoadHistory.of(members, points, waits, policy.full(), context.time()),
+                                Duration.between(before.lastChange(false), context.time()));
+        return new ElasticState.Decision(
+                context.time(), before.size(), decision.size(), decision.why());
+    }
+
+    /** Returns whether the instances are cloud servers that report their own metrics as workers. */
+    private boolean isNode() {
+        return spec.runsInCloud() && spec.vpn().isPresent();
+    }
+
+    /**
+     * Returns the sources of an instance's metrics: its worker, its load balancers or the cloud.
+     */
+    private Stream<String> metricSources(Resource<InstanceSpec, InstanceStatus> member) {
+        if (isNode()) {
+            return ElasticWorkerSetup.node(resources, member.id()).map(Resource::id).stream();
+        }
+        if (spec.runsInCloud()) {
+            return Stream.of(cluster.id());
+        }
+        return spec.scale().measure() == ScalingPolicy.Metric.CPU
+                ? Stream.of(member.status().map(InstanceStatus::node).orElse(""))
+                : all.balancers().stream()
+                        .filter(balancer -> BalancerDrainer.isReporting(resources, balancer.spec()))
+                        .map(balancer -> balancer.spec().node());
+    }
+
+    /**
+     * Returns the version to roll back, or 0. Rollback needs an earlier version that was healthy.
+     */
+    private boolean hasFailed(ElasticState before, List<ElasticMember> members) {
+        if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
+            return false;
+        }
+        List<ElasticMember> fresh = members.stream().filter(m -> m.version() == spec.version()).toList();
+        boolean dead =
+                fresh.stream().noneMatch(ElasticMember::isHealthy)
+                        && fresh.stream()
+                                .anyMatch(
+                                        m ->
+                                                m.hasBeen(
+                                                        ElasticState.Presence.SILENT,
+                                                        unhealthyTimeout(),
+                                                        context.time()));
+        // Earlier releases recorded the refusal and left the specification as it was.
+        return dead || before.refused() == spec.version();
+    }
+
+    private Duration unhealthyTimeout() {
+        return spec.runsInCloud() ? CLOUD_UNHEALTHY_TIMEOUT : UNHEALTHY_TIMEOUT;
+    }
+
+    /** Creates instances and returns the last sequence number used. */
+    private int createInstances(int count, Version wanted, int last) {
+        if (count == 0) {
+            return last;
+        }
+        String name = cluster.name();
+        String base = name.substring(0, Math.min(name.length(), MAX_BASE)).strip();
+        NodePortAllocator ports = new NodePortAllocator(resources, all.instances());
+        Optional<IpAddressAllocator> addresses = addresses(wanted);
+        int number = last;
+        for (int made = 0; made < count; made++) {
+            number++;
+            while (resources.view().get(Key.nameRow(Kind.INSTANCE, base + "-" + number)).isPresent()) {
+                number++;
+            }
+            String id = context.id(cluster.id() + " " + number);
+            InstanceSpec instance =
+                    wanted.member()
+                            .ownedBy(
+                                    new InstanceSpec.MemberOwner(cluster.id(), wanted.number()),
+                                    port(ports, id),
+                                    addresses.map(a -> a.next(id)).orElse(""))
+                            .running(spec.vpn().isEmpty());
+            builder.create(ResourceMeta.first(id, base + "-" + number, context.time()), instance);
+        }
+        return number;
+    }
+
+    /** Returns the address allocator, guarding the transaction against concurrent allocations. */
+    private Optional<IpAddressAllocator> addresses(Version wanted) {
+        LaunchSettings setting = wanted.member().setting();
+        if (setting.runsInCloud() || setting.network().isEmpty()) {
+            return Optional.empty();
+        }
+        builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE));
+        return Optional.of(IpAddressAllocator.of(resources, setting.network()));
+    }
+
+    /** Servers in a cloud have addresses of their own, and need no port of a worker. */
+    private PublishedPort port(NodePortAllocator ports, String id) {
+        if (spec.vpn().isPresent()) {
+            int own = spec.runsInCloud() ? ElasticWorkerSetup.PORT : ports.next(id);
+            return new PublishedPort(own, own);
+        }
+        int inside = spec.entrance().inside().orElseThrow();
+        return new PublishedPort(spec.runsInCloud() ? inside : ports.next(id), inside);
+    }
+
+    private Map<String, Instant> leaving(
+            List<ElasticMember> members, Set<String> from, Set<String> removed) {
+        Map<String, Instant> leaving = new HashMap<>();
+        for (ElasticMember member : members) {
+            member.leaving().ifPresent(since -> leaving.put(member.id(), since));
+            if (from.contains(member.id())) {
+                leaving.putIfAbsent(member.id(), context.time());
+            }
+        }
+        leaving.keySet().removeAll(removed);
+        return leaving;
+    }
+
+    private static Map<String, ElasticState.Seen> seen(List<ElasticMember> members, Set<String> removed) {
+        Map<String, ElasticState.Seen> seen = new HashMap<>();
+        members.stream()
+                .filter(m -> !removed.contains(m.id()))
+                .forEach(m -> seen.put(m.id(), m.seen()));
+        return seen;
+    }
+
+    private void emitEvents(ElasticState before, ElasticState after) {
+        if (after.size() != before.size()) {
+            ElasticState.Decision last = after.decisions().getLast();
+            event(
+                    Severity.NOTICE,
+                    "cluster_scaled",
+                    "'%s' scales from %d to %d instances. %s"
+                            .formatted(cluster.name(), last.from(), last.to(), last.why()));
+        }
+        if (after.spread().move().isPresent()
+                && !after.spread().move().equals(before.spread().move())) {
+            event(
+                    Severity.NOTICE,
+                    "cluster_rebalancing",
+                    "'%s' moves one instance to spread them evenly.".formatted(cluster.name()));
+        }
+        Function<ElasticState, Integer> proven =
+                state -> state.proven().map(Version::number).orElse(0);
+        if (proven.apply(before) != 0 && proven.apply(after) > proven.apply(before)) {
+            event(
+                    Severity.NOTICE,
+                    "rollout_done",
+                    "All instances of '%s' are updated.".formatted(cluster.name()));
+        }
+        boolean bad = after.status().state() == ClusterStatus.State.DEGRADED;
+        if (bad != (before.status().state() == ClusterStatus.State.DEGRADED)) {
+            event(
+                    bad ? Severity.WARNING : Severity.NOTICE,
+                    "cluster_state",
+                    "'%s' is %s. %s"
+                            .formatted(
+                                    cluster.name(),
+                                    bad ? "degraded" : "healthy",
+                                    after.status().why())
+                            .strip());
+        }
+    }
+
+    private void event(Severity severity, String reason, String text) {
+        context.event(builder, new EventSpec(severity, reason, cluster.key().toString(), text));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.instances.SealedEnvironment;
+import dev.covey.master.instances.InstanceAccessInput;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.SealedSecret;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Changes to the secret settings of an elastic cluster's instances. {@code toString} omits them.
+ *
+ * @param environment plain values by name, for instances on workers; empty removes a variable
+ * @param userData a script, or cloud-init configuration; absent if it stays, empty for none
+ */
+public record ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
+
+    /** The secrets in sealed form. */
+    record SealedSecrets(Map<String, SealedSecret> environment, Optional<SealedSecret> userData) {}
+
+    public ElasticSecrets {
+        environment = Map.copyOf(environment);
+        InstanceAccessInput.userData(userData.orElse(""));
+    }
+
+    /**
+     * Returns the sealed secrets after the change.
+     *
+     * @param before the current instance template, if any
+     * @param row the cluster's row, for which they are sealed
+     */
+    SealedSecrets after(Optional<InstanceSpec> before, String row, StoreSealer seals) {
+        Optional<SealedSecret> was = before.flatMap(b -> b.setting().userData());
+        return new SealedSecrets(
+                SealedEnvironment.changed(
+                        before.flatMap(InstanceSpec::container)
+                                .map(ContainerSpec::environment)
+                                .orElse(Map.of()),
+                        environment,
+                        row,
+                        seals),
+                userData.isEmpty()
+                        ? was
+                        : userData.filter(text -> !text.isEmpty())
+                                .map(text -> seals.seal(row, text)));
+    }
+
+    @Override
+    public String toString() {
+        return "ElasticSecrets";
+    }
+}

@@ -1,0 +1,111 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.ElasticController.OwnedResources;
+import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterStatus.State;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceStatus;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds the state and status message of an elastic cluster.
+ *
+ * @param size how many instances are wanted
+ * @param version that they are to have
+ */
+record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<ElasticMember> members) {
+
+    int healthyCount() {
+        return (int) members.stream().filter(m -> m.stays() && m.isHealthy()).count();
+    }
+
+    private int updatedCount() {
+        return (int)
+                members.stream()
+                        .filter(m -> m.stays() && m.isHealthy() && m.version() == version)
+                        .count();
+    }
+
+    /** Returns whether the desired number of instances are healthy and none is outdated. */
+    boolean isDone() {
+        return updatedCount() >= size
+                && members.stream().filter(ElasticMember::stays).allMatch(m -> m.version() == version);
+    }
+
+    /** Returns the status for a cluster without a load balancer. */
+    ClusterStatus withoutLoadBalancer() {
+        return status(
+                State.DEGRADED,
+                "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
+                        .formatted(spec.entrance().port().orElseThrow()));
+    }
+
+    /**
+     * The status.
+     *
+     * @param warnings shown whatever the state
+     * @param fault what keeps others from leading to it
+     */
+    ClusterStatus status(List<String> warnings, OwnedResources all, Optional<String> fault) {
+        ClusterStatus status = status(all, fault);
+        return new ClusterStatus(status.state(), status.why(), warnings);
+    }
+
+    private ClusterStatus status(OwnedResources all, Optional<String> fault) {
+        if (healthyCount() < size) {
+            String why = fault.or(() -> trouble(all)).orElse("");
+            boolean starting =
+                    members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
+            return status(
+                    starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
+                    "%d of %d instances are healthy. %s".formatted(healthyCount(), size, why).strip());
+        }
+        String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
+        return status(State.ACTIVE, fault.orElse(why.strip()));
+    }
+
+    private static ClusterStatus status(State state, String why) {
+        return new ClusterStatus(state, why, List.of());
+    }
+
+    /** Explains a replacement that no worker can take, unless room is about to be freed. */
+    private Optional<String> noRoom(OwnedResources all) {
+        if (!members.stream().allMatch(ElasticMember::stays)) {
+            return Optional.empty();
+        }
+        boolean updating = !isDone() && spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING;
+        String advice =
+                updating && spec.rollout().unavailable() == 0
+                        ? "Add a worker, or replace instances in place with maxSurge 0 and"
+                                + " maxUnavailable 1 (--surge 0 --max-unavailable 1)."
+                        : "Add a worker or free some room.";
+        return all.members().stream()
+                .filter(i -> i.spec().running())
+                .flatMap(i -> i.status().stream())
+                .filter(status -> status.node().isEmpty())
+                .findFirst()
+                .map(status -> " A replacement is waiting. %s %s".formatted(status.why(), advice));
+    }
+
+    private String progress() {
+        int canary = spec.rollout().canary();
+        return "%d of %d instances are updated%s."
+                .formatted(
+                        updatedCount(),
+                        size,
+                        canary > 0 && updatedCount() >= canary ? "; the rollout is paused" : "");
+    }
+
+    /** Returns the status message of the first instance that has one. */
+    private static Optional<String> trouble(OwnedResources all) {
+        return all.members().stream()
+                .flatMap(
+                        i ->
+                                i.status().map(InstanceStatus::why).stream()
+                                        .filter(why -> !why.isEmpty())
+                                        .map(why -> i.name() + ": " + why))
+                .findFirst();
+    }
+}

@@ -1,0 +1,306 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.instances.InstanceView;
+import dev.covey.master.instances.LaunchFields;
+import dev.covey.master.platform.api.ViewContext;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.model.ClientPolicy;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The settings and state of an elastic cluster as the API returns them.
+ *
+ * @param scaleBy Scaling metric: cpu (the default), requests:N a second, or connections:N, where N
+ *     is the capacity of one instance.
+ * @param fixedSize Fixed number of instances; 0 to scale with load.
+ * @param schedules Times with more instances, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'.
+ * @param tlsPort TLS port, used once there is a domain with a certificate (443).
+ * @param onlyTls Whether plain HTTP is redirected to tlsPort.
+ * @param vpnRoute The route for the inbounds of an elastic VPN; empty for none.
+ * @param masquerade The site that the inbounds masquerade as, HOST or HOST:PORT.
+ * @param dnsName Its label in Covey's DNS zone; empty for its name.
+ * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by
+ *     default.
+ * @param size Desired number of instances.
+ * @param bastionImage The bastion's image; empty without one.
+ */
+public record ElasticView(
+        Provider provider,
+        String cloud,
+        String cloudName,
+        @JsonUnwrapped LaunchFields launch,
+        int minSize,
+        int maxSize,
+        double scaleOutThreshold,
+        double scaleInThreshold,
+        String scaleBy,
+        int fixedSize,
+        List<String> schedules,
+        int port,
+        int instancePort,
+        ElasticSpec.ListenerSpec.Protocol protocol,
+        String healthPath,
+        int tlsPort,
+        boolean onlyTls,
+        String vpnRoute,
+        String masquerade,
+        String dnsName,
+        int drainSeconds,
+        @JsonUnwrapped ClientPolicy clients,
+        RolloutSettings rollout,
+        boolean rebalance,
+        int size,
+        int answering,
+        List<ElasticState.Decision> decisions,
+        List<MemberState> instances,
+        boolean createBastion,
+        String bastionImage,
+        Optional<BastionState> bastion,
+        List<DomainState> domains,
+        List<BalancerState> balancers) {
+    /** Where the instances run. */
+    public enum Provider {
+        WORKERS,
+        OPENSTACK
+    }
+
+    /**
+     * How instances are replaced in an update.
+     *
+     * @param maxUnavailable How many instances may be missing during a rolling update; at least 1
+     *     when maxSurge is 0.
+     * @param canary Number of instances to replace before pausing; 0 for all.
+     */
+    public record RolloutSettings(
+            ElasticSpec.Rollout.Mode mode,
+            int maxSurge,
+            int maxUnavailable,
+            int minReady,
+            int canary) {}
+
+    /**
+     * One instance of the cluster.
+     *
+     * @param current Whether it runs the cluster's current version.
+     * @param address Address in its private network; empty if it has none.
+     */
+    public record MemberState(
+            String id,
+            String name,
+            String imageName,
+            boolean current,
+            String node,
+            String nodeName,
+            InstanceStatus.State state,
+            String why,
+            boolean answers,
+            boolean leaving,
+            Optional<Double> cpu,
+            String address) {}
+
+    /** The SSH address of the bastion. */
+    public record BastionState(String address, int port, InstanceStatus.State state) {}
+
+    /**
+     * One domain of the cluster.
+     *
+     * @param acme Whether an ACME service issues its certificate, which is renewed then.
+     * @param serves Whether it has a certificate.
+     */
+    public record DomainState(
+            String id,
+            String name,
+            String cluster,
+            boolean acme,
+            boolean serves,
+            Optional<Instant> expiresAt,
+            String why) {}
+
+    /** A load balancer on a worker or in a cloud. */
+    public record BalancerState(
+            String id,
+            String node,
+            String nodeName,
+            String address,
+            int port,
+            boolean serves,
+            String why) {}
+
+    /** Builds the view of the elastic cluster with this id. */
+    public static ElasticView of(
+            String id, ElasticSpec spec, ElasticState state, ViewContext context) {
+        var scaling = spec.scale();
+        var listener = spec.entrance();
+        var rollout = spec.rollout();
+        String cloud = spec.member().setting().cloud();
+        ObservedStack stack =
+                ObservedStack.of(context.resources().view(), id).orElse(ObservedStack.NONE);
+        return new ElasticView(
+                spec.runsInCloud() ? Provider.OPENSTACK : Provider.WORKERS,
+                cloud,
+                context.name(Type.CLOUD, cloud),
+                LaunchFields.of(spec.member(), context),
+                scaling.least(),
+                scaling.most(),
+                scaling.growAbove(),
+                scaling.shrinkBelow(),
+                scaling.scaleBy(),
+                scaling.fixed(),
+                scaling.periods(),
+                spec.vpn().isEmpty() ? listener.port().orElseThrow() : 0,
+                spec.vpn().isEmpty() ? listener.inside().orElseThrow() : 0,
+                listener.protocol(),
+                listener.healthPath(),
+                listener.tlsPort(),
+                listener.onlyTls(),
+                spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
+                spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
+                spec.dnsName(),
+                listener.drainSeconds(),
+                listener.clients(),
+                new RolloutSettings(
+                        rollout.mode(),
+                        rollout.surge(),
+                        rollout.unavailable(),
+                        rollout.readySeconds(),
+                        rollout.canary()),
+                rollout.rebalance(),
+                state.size(),
+                state.answering(),
+                state.decisions().reversed(),
+                owned(id, false, context).stream()
+                        .map(each -> member(each, spec, state, stack, context))
+                        .toList(),
+                spec.bastion().isPresent(),
+                spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
+                spec.bastion().map(_ -> bastionOf(id, stack, context)),
+                domainsOf(id, context),
+                balancersOf(id, spec, stack, context));
+    }
+
+    private static List<Resource<InstanceSpec, InstanceStatus>> owned(
+            String cluster, boolean bastion, ViewContext context) {
+        Predicate<InstanceSpec.Owner> matches =
+                owner -> owner.cluster().equals(cluster) && owner.isBastion() == bastion;
+        return context.resources().list(Type.INSTANCE).stream()
+                .filter(each -> each.spec().owner().filter(matches).isPresent())
+                .toList();
+    }
+
+    private static MemberState member(
+            Resource<InstanceSpec, InstanceStatus> instance,
+            ElasticSpec spec,
+            ElasticState state,
+            ObservedStack stack,
+            ViewContext context) {
+        String id = instance.id();
+        InstanceView view = InstanceView.of(instance, instance.spec(), context);
+        InstanceStatus status = view.status().stored();
+        int version =
+                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow();
+        var seen = state.seen().get(id);
+        var server = stack.servers().get(id);
+        return new MemberState(
+                id,
+                instance.name(),
+                view.launch().imageName(),
+                version == spec.version(),
+                status.node(),
+                view.status().nodeName(),
+                status.state(),
+                status.why(),
+                seen != null && seen.presence() == ElasticState.Presence.ANSWERING,
+                state.leaving().containsKey(id),
+                context.metrics()
+                        .latest(status.node())
+                        .flatMap(node -> node.instance(id))
+                        .map(load -> load.contention().cpuDemand()),
+                server == null ? view.address() : server.address());
+    }
+
+    private static BastionState bastionOf(
+            String cluster, ObservedStack stack, ViewContext context) {
+        for (var instance : owned(cluster, true, context)) {
+            if (instance.status().isPresent()) {
+                InstanceStatus status = instance.status().get();
+                return new BastionState(
+                        addressOf(status.node(), context),
+                        instance.spec().ports().getFirst().outside(),
+                        status.state());
+            }
+        }
+        return stack.bastion().isEmpty()
+                ? new BastionState("", 0, InstanceStatus.State.PENDING)
+                : new BastionState(
+                        stack.bastion(), ElasticSpec.Bastion.SSH, InstanceStatus.State.RUNNING);
+    }
+
+    private static List<DomainState> domainsOf(String cluster, ViewContext context) {
+        List<DomainState> domains = new ArrayList<>();
+        for (var domain : context.resources().list(Type.DOMAIN)) {
+            if (domain.spec().cluster().equals(cluster)) {
+                DomainView view = DomainView.of(domain, domain.spec(), context);
+                domains.add(
+                        new DomainState(
+                                domain.id(),
+                                domain.name(),
+                                cluster,
+                                view.acme(),
+                                view.serves(),
+                                view.expiresAt(),
+                                view.why()));
+            }
+        }
+        return domains;
+    }
+
+    private static List<BalancerState> balancersOf(
+            String cluster, ElasticSpec spec, ObservedStack stack, ViewContext context) {
+        List<BalancerState> balancers = new ArrayList<>();
+        for (var balancer : context.resources().list(Type.LOAD_BALANCER)) {
+            if (balancer.spec().cluster().equals(cluster)) {
+                LoadBalancerView view = LoadBalancerView.of(balancer, balancer.spec(), context);
+                balancers.add(
+                        new BalancerState(
+                                balancer.id(),
+                                view.node(),
+                                view.nodeName(),
+                                addressOf(view.node(), context),
+                                view.port(),
+                                view.serves(),
+                                view.why()));
+            }
+        }
+        if (spec.runsInCloud() && spec.vpn().isEmpty()) {
+            String cloud = spec.member().setting().cloud();
+            balancers.add(
+                    new BalancerState(
+                            stack.stack(),
+                            cloud,
+                            context.name(Type.CLOUD, cloud),
+                            stack.domain().isEmpty() ? stack.address() : stack.domain(),
+                            spec.entrance().port().orElseThrow(),
+                            !stack.address().isEmpty(),
+                            stack.why()));
+        }
+        return balancers;
+    }
+
+    private static String addressOf(String node, ViewContext context) {
+        return context.resources()
+                .get(Type.NODE, node)
+                .map(each -> each.spec().publicAddress())
+                .orElse("");
+    }
+}

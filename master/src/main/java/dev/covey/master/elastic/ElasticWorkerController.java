@@ -1,0 +1,140 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Starts the operations that join and remove the workers of elastic VPN clusters. Its keys are ids
+ * of instances.
+ */
+public final class ElasticWorkerController implements Controller {
+
+    private static final Duration AGAIN = Duration.ofMinutes(1);
+
+    @Override
+    public String name() {
+        return "crew";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.CLUSTER),
+                Key.specPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.OPERATION),
+                ElasticState.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.creation(Kind.OPERATION));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        Resources resources = new Resources(view);
+        Set<String> keys = new TreeSet<>();
+        Set<String> clusters =
+                resources.list(Type.CLUSTER).stream()
+                        .filter(c -> c.spec().elastic().flatMap(ElasticSpec::vpn).isPresent())
+                        .map(Resource::id)
+                        .collect(Collectors.toSet());
+        if (!clusters.isEmpty()) {
+            resources.list(Type.INSTANCE).stream()
+                    .filter(i -> isMember(i.spec(), clusters))
+                    .forEach(i -> keys.add(i.id()));
+        }
+        resources.list(Type.NODE).stream()
+                .flatMap(node -> Stream.ofNullable(node.meta().labels().get(ElasticWorkerSetup.LABEL)))
+                .forEach(keys::add);
+        return keys;
+    }
+
+    private static boolean isMember(InstanceSpec instance, Set<String> clusters) {
+        return instance.owner()
+                .filter(owner -> clusters.contains(owner.cluster()) && !owner.isBastion())
+                .isPresent();
+    }
+
+    /** Requeues all elastic workers; most clusters have none. */
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return keys(view);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        Optional<Resource<InstanceSpec, InstanceStatus>> instance = resources.get(Type.INSTANCE, key);
+        Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(resources, key);
+        if (node.isEmpty()) {
+            return instance.map(i -> order(ElasticWorkerSetup.JOINS, i.name(), key, resources, context))
+                    .orElse(ReconcilePlan.NOTHING);
+        }
+        boolean drains = node.get().spec().availability() == NodeSpec.Availability.DRAINED;
+        boolean stays = instance.filter(i -> !isLeaving(resources, i)).isPresent();
+        return stays || (drains && instance.isPresent())
+                ? ReconcilePlan.NOTHING
+                : order(ElasticWorkerSetup.LEAVES, node.get().name(), key, resources, context);
+    }
+
+    private static boolean isLeaving(
+            Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.spec()
+                .owner()
+                .flatMap(owner -> ElasticState.of(resources.view(), owner.cluster()))
+                .filter(state -> state.leaving().containsKey(instance.id()))
+                .isPresent();
+    }
+
+    /** Starts an operation unless one is running or has failed recently. */
+    private static ReconcilePlan order(
+            String type, String subject, String instance, Resources resources, ReconcileContext context) {
+        OperationHistory history =
+                OperationHistory.of(
+                        resources,
+                        each ->
+                                each.spec().type().equals(type)
+                                        && instance.equals(
+                                                each.spec().parameters().get(ElasticWorkerSetup.INSTANCE)));
+        Optional<Instant> next = history.next(Instant.EPOCH, context.time(), AGAIN);
+        if (next.isEmpty()) {
+            return ReconcilePlan.NOTHING;
+        }
+        if (next.get().isAfter(context.time())) {
+            return ReconcilePlan.later(Duration.between(context.time(), next.get()));
+        }
+        DueOperation due = new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
+        return ReconcilePlan.of(
+                due.begin(context, instance + " after " + history.before()),
+                subject + " joins or leaves");
+    }
+}

@@ -1,0 +1,135 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.membership.ChangeNode;
+import dev.covey.master.membership.NodeInput;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.vpn.CreateInbound;
+import dev.covey.master.vpn.InboundInput;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.keys.RealityKeys;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * Joins an instance of an elastic VPN cluster as a worker and gives it an inbound.
+ *
+ * @param writer writes the line that it joins by
+ * @param pause lets that much time pass
+ */
+public record ElasticWorkerJoinJob(
+        JobCommandRunner steps,
+        StartElasticWorker.Writer writer,
+        StoreSealer seals,
+        RandomSource random,
+        Clock clock,
+        Consumer<Duration> pause)
+        implements OperationJob {
+
+    private static final String INVITE = "Give it a join string";
+    private static final String JOIN = "It joins";
+    private static final String SERVE = "It serves";
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    @Override
+    public String type() {
+        return ElasticWorkerSetup.JOINS;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(INVITE, JOIN, SERVE);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        context.stage(INVITE);
+        steps.run(context, "invite", new StartElasticWorker(id, writer, seals));
+        context.stage(JOIN);
+        Resource<NodeSpec, NodeStatus> node = joined(context, id);
+        context.stage(SERVE);
+        LabelPatch own = new LabelPatch(Map.of(ElasticWorkerSetup.LABEL, Optional.of(id)));
+        steps.run(
+                context,
+                "label",
+                new ChangeNode(node.id(), OptionalLong.empty(), NodeInput.of(own)));
+        Resource<InstanceSpec, InstanceStatus> instance =
+                context.resources().require(Type.INSTANCE, id);
+        String cluster = instance.spec().owner().orElseThrow().cluster();
+        ElasticSpec.Vpn vpn =
+                context.resources()
+                        .require(Type.CLUSTER, cluster)
+                        .spec()
+                        .elastic()
+                        .flatMap(ElasticSpec::vpn)
+                        .orElseThrow();
+        if (context.resources().named(Type.INBOUND, instance.name()).isEmpty()) {
+            InboundInput inbound =
+                    new InboundInput(
+                            Optional.of(instance.name()),
+                            Optional.of(instance.spec().ports().getFirst().outside()),
+                            Optional.of(vpn.masquerade()),
+                            Optional.of(vpn.route()),
+                            Optional.of(vpn.blockTorrents()),
+                            Optional.empty(),
+                            own);
+            steps.run(
+                    context,
+                    "inbound",
+                    new CreateInbound(node.id(), inbound, RealityKeys.generate(random), seals));
+        }
+        return "worker " + node.name();
+    }
+
+    private Resource<NodeSpec, NodeStatus> joined(JobContext context, String id)
+            throws InterruptedException {
+        long since = clock.nanos();
+        while (clock.since(since).compareTo(JOIN_TIMEOUT) < 0) {
+            context.step();
+            Resources resources = context.resources();
+            Optional<Resource<NodeSpec, NodeStatus>> node =
+                    resources.named(Type.NODE, resources.require(Type.INSTANCE, id).name())
+                            .filter(n -> n.status().filter(ElasticWorkerJoinJob::isReady).isPresent());
+            if (node.isPresent()) {
+                return node.get();
+            }
+            pause.accept(POLL_INTERVAL);
+        }
+        throw new ProblemException(
+                new Problem.Failed(
+                        "not_joined",
+                        "Expected the instance to join within ten minutes, but it has not. Check"
+                                + " 'covey instance logs'."));
+    }
+
+    private static boolean isReady(NodeStatus status) {
+        return status.state() == NodeStatus.State.READY;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.ElasticController.OwnedResources;
+import dev.covey.master.certificates.DomainAccount;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticSpec.ListenerSpec;
+import dev.covey.model.HostPort;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.LoadBalancerSpec.Member;
+import dev.covey.model.LoadBalancerSpec.ServedDomain;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.NoStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Plans the changes that keep a cluster's load balancers in line with its instances. */
+record LoadBalancerPlanner(
+        Resource<ClusterSpec, ClusterStatus> cluster,
+        Resources resources,
+        OwnedResources all,
+        ReconcileContext situation,
+        TransactionBuilder builder) {
+
+    /**
+     * Creates, updates and deletes load balancers; returns whether any remain.
+     *
+     * @param leaving ids of draining instances
+     * @param gone ids of instances being deleted
+     */
+    boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
+        List<Member> members =
+                all.members().stream()
+                        .filter(i -> !gone.contains(i.id()))
+                        .flatMap(i -> member(i, leaving.contains(i.id())).stream())
+                        .sorted(Comparator.comparing(Member::instance))
+                        .toList();
+        Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
+        all.balancers().forEach(b -> present.put(b.spec().node(), b));
+        List<ServedDomain> domains = domains();
+        String account = DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
+        LoadBalancerSpec any =
+                new LoadBalancerSpec(cluster.id(), "any", spec, members, domains, account);
+        List<String> chosen = new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
+        for (String node : chosen) {
+            LoadBalancerSpec wanted = any.on(node);
+            Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
+            if (is == null) {
+                String id = situation.id(cluster.id() + " on " + node);
+                builder.create(ResourceMeta.first(id, cluster.name(), situation.time()), wanted);
+            } else if (!is.spec().equals(wanted)) {
+                builder.update(is, wanted);
+            }
+        }
+        BalancerDrainer drainer = new BalancerDrainer(resources, situation.time());
+        boolean replaced =
+                all.balancers().stream()
+                        .filter(b -> chosen.contains(b.spec().node()))
+                        .anyMatch(drainer::takesRequests);
+        boolean reached = !chosen.isEmpty();
+        for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
+            LoadBalancerSpec wanted =
+                    any.on(spare.spec().node()).withDrain(drainer.next(spare, replaced));
+            if (drainer.isObsolete(wanted)) {
+                builder.delete(spare);
+            } else if (!spare.spec().equals(wanted)) {
+                builder.update(spare, wanted);
+            }
+            reached |= drainer.takesRequests(spare);
+        }
+        return reached;
+    }
+
+    /** Returns the domains that have a certificate and can be served over TLS. */
+    private List<ServedDomain> domains() {
+        return resources.list(Type.DOMAIN).stream()
+                .filter(domain -> domain.spec().cluster().equals(cluster.id()))
+                .filter(domain -> domain.spec().certificate().isPresent())
+                .map(domain -> new ServedDomain(domain.id(), domain.meta().generation()))
+                .sorted(Comparator.comparing(ServedDomain::domain))
+                .toList();
+    }
+
+    private Optional<Member> member(
+            Resource<InstanceSpec, InstanceStatus> instance, boolean leaving) {
+        return instance.status()
+                .flatMap(status -> resources.get(Type.NODE, status.node()))
+                .map(Resource::spec)
+                .map(NodeSpec::address)
+                .map(
+                        host ->
+                                new Member(
+                                        instance.id(),
+                                        new HostPort(
+                                                host, instance.spec().ports().getFirst().outside()),
+                                        leaving));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.model.BalancerDrain;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A load balancer as the API returns it. */
+public record LoadBalancerView(
+        @JsonUnwrapped ResourceHeader header,
+        String cluster,
+        String node,
+        String nodeName,
+        int port,
+        ElasticSpec.ListenerSpec.Protocol protocol,
+        boolean serves,
+        String why,
+        List<Backend> members) {
+    /** Builds the view of a stored resource. */
+    public static LoadBalancerView of(
+            Resource<?, ?> resource, LoadBalancerSpec spec, ViewContext context) {
+        var observed = ObservedBalancer.of(context.resources().view(), resource.id());
+        List<Backend> members = new ArrayList<>();
+        for (var member : spec.members()) {
+            String health =
+                    observed.flatMap(
+                                    each ->
+                                            Optional.ofNullable(
+                                                    each.members().get(member.instance())))
+                            .map(EnumNames::of)
+                            .orElse("unknown");
+            members.add(
+                    new Backend(
+                            member.instance(),
+                            context.name(Type.INSTANCE, member.instance()),
+                            member.at().toString(),
+                            member.leaving(),
+                            health));
+        }
+        return new LoadBalancerView(
+                ResourceHeader.of(resource),
+                spec.cluster(),
+                spec.node(),
+                context.name(Type.NODE, spec.node()),
+                spec.entrance().port().orElseThrow(),
+                spec.entrance().protocol(),
+                spec.drain().isEmpty()
+                        && observed.filter(each -> each.state().equals("active")).isPresent(),
+                spec.drain()
+                        .map(BalancerDrain::describe)
+                        .or(() -> observed.map(ObservedBalancer::why))
+                        .orElse("It has not reported yet."),
+                members);
+    }
+
+    /** An instance behind the load balancer; its health is up, down, idle or unknown. */
+    public record Backend(
+            String instance, String instanceName, String address, boolean leaving, String health) {}
+}

@@ -1,0 +1,57 @@
+package dev.covey.master.elastic;
+
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Allocates the worker ports that forward to elastic instances. No two instances have the same,
+ * whichever worker they are on, so that any worker can take any of them.
+ */
+final class NodePortAllocator {
+
+    /** The same range as Kubernetes' node ports, which firewalls know. */
+    private static final int FIRST = 30_000;
+
+    private static final int LAST = 32_767;
+
+    private final Set<Integer> taken = new HashSet<>();
+
+    NodePortAllocator(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
+        instances.forEach(
+                i -> i.spec().ports().stream().map(PublishedPort::outside).forEach(taken::add));
+        resources.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
+        resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
+        resources.list(Type.CLUSTER)
+                .forEach(
+                        c ->
+                                c.spec()
+                                        .elastic()
+                                        .ifPresent(e -> e.entrance().port().ifPresent(taken::add)));
+        resources.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
+    }
+
+    /**
+     * Reserves a free port. The search starts at a different port for each instance, because a
+     * deleted instance's container holds its port for a few more seconds.
+     *
+     * @param instance id of the instance that gets the port
+     */
+    int next(String instance) {
+        int all = LAST - FIRST + 1;
+        int begin = Math.floorMod(instance.hashCode(), all);
+        for (int i = 0; i < all; i++) {
+            int port = FIRST + (begin + i) % all;
+            if (taken.add(port)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("there are more instances than ports for them");
+    }
+}

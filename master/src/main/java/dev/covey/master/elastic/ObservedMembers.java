@@ -1,0 +1,186 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.elastic.ElasticController.OwnedResources;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.elastic.state.ElasticState.Seen;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.elastic.state.ObservedBalancer.Health;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.model.BalancerDrain;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives the health of a cluster's instances from workers' reports. */
+record ObservedMembers(String cluster, Resources resources, OwnedResources all, ElasticState before, Instant time) {
+
+    /** The label that protects an instance from scale-in. */
+    private static final String PROTECTED = "protected";
+
+    /** How long a worker may be lost before instances that still serve there are replaced. */
+    private static final Duration AGENT_GRACE = Duration.ofMinutes(2);
+
+    List<ElasticMember> members() {
+        List<Map<String, Health>> fronts =
+                Stream.of(
+                                onWorkers(),
+                                inCloud().map(ObservedMembers::health).stream(),
+                                Stream.of(inbounds()))
+                        .flatMap(all -> all)
+                        .toList();
+        return all.members().stream().map(instance -> member(instance, fronts)).toList();
+    }
+
+    /** Returns the first load balancer or cloud error. */
+    Optional<String> fault() {
+        return Stream.concat(
+                        all.balancers().stream()
+                                .filter(b -> b.spec().drain().isEmpty())
+                                .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
+                                .filter(b -> b.state().equals("failed"))
+                                .map(ObservedBalancer::why),
+                        inCloud().stream()
+                                .filter(stack -> stack.state() == ObservedStack.State.FAILED)
+                                .map(ObservedStack::why))
+                .findFirst();
+    }
+
+    private Optional<ObservedStack> inCloud() {
+        return ObservedStack.of(resources.view(), cluster);
+    }
+
+    private Stream<Map<String, Health>> onWorkers() {
+        // The last report of a silent worker is out of date once others have taken over.
+        return all.balancers().stream()
+                .filter(b -> BalancerDrainer.isReporting(resources, b.spec()))
+                .filter(b -> lostSince(b.spec().node()).isEmpty())
+                .flatMap(
+                        b ->
+                                ObservedBalancer.of(resources.view(), b.id())
+                                        .filter(o -> o.node().equals(b.spec().node()))
+                                        .filter(o -> o.state().equals("active"))
+                                        .stream())
+                .map(ObservedBalancer::members);
+    }
+
+    /** Returns the health of elastic workers, which is that of their inbounds. */
+    private Map<String, Health> inbounds() {
+        Map<String, Health> health = new HashMap<>();
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+            String instance = inbound.meta().labels().get(ElasticWorkerSetup.LABEL);
+            if (instance != null) {
+                // Replacing the instance would repair neither a firewall nor a masquerade site.
+                boolean serves =
+                        inbound.status()
+                                .filter(
+                                        s ->
+                                                s.state() == InboundStatus.State.ACTIVE
+                                                        || s.withdrawnByProbes())
+                                .isPresent();
+                health.put(instance, serves ? Health.UP : Health.DOWN);
+            }
+        }
+        return health;
+    }
+
+    private static Map<String, Health> health(ObservedStack stack) {
+        Map<String, Health> health = new HashMap<>();
+        stack.servers().forEach((id, is) -> health.put(id, is.answers() ? Health.UP : Health.DOWN));
+        return health;
+    }
+
+    private ElasticMember member(
+            Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts) {
+        List<Health> opinions =
+                fronts.stream()
+                        .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
+                        .toList();
+        Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
+        Presence is = presence(instance, opinions, was);
+        return new ElasticMember(
+                instance.id(),
+                instance.spec().owner().flatMap(InstanceSpec.Owner::memberVersion).orElseThrow(),
+                instance.meta().createdAt(),
+                was.filter(seen -> seen.presence() == is).orElseGet(() -> new Seen(is, time)),
+                Optional.ofNullable(before.leaving().get(instance.id())),
+                isDisplaced(instance) || isUnmanaged(instance),
+                instance.meta().labels().containsKey(PROTECTED),
+                !opinions.isEmpty()
+                        && opinions.stream().allMatch(o -> o == Health.IDLE)
+                        && !hasUnreportedRequests()
+                        && !hasSilentBalancer(),
+                instance.status().map(InstanceStatus::node).orElse(""));
+    }
+
+    /** A load balancer that is closing cannot tell which instances its last requests went to. */
+    private boolean hasUnreportedRequests() {
+        return all.balancers().stream().anyMatch(b -> b.spec().isIn(BalancerDrain.Phase.CLOSING));
+    }
+
+    /** A load balancer whose agent is restarting may have requests that nobody reports. */
+    private boolean hasSilentBalancer() {
+        return all.balancers().stream()
+                .flatMap(b -> lostSince(b.spec().node()).stream())
+                .anyMatch(since -> time.isBefore(since.plus(AGENT_GRACE)));
+    }
+
+    private boolean isUnmanaged(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.RUNNING)
+                .flatMap(status -> lostSince(status.node()))
+                .filter(since -> time.isAfter(since.plus(AGENT_GRACE)))
+                .isPresent();
+    }
+
+    private Optional<Instant> lostSince(String worker) {
+        return resources.get(Type.NODE, worker)
+                .flatMap(Resource::status)
+                .filter(status -> status.state() == NodeStatus.State.LOST)
+                .map(NodeStatus::since);
+    }
+
+    private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status()
+                .flatMap(status -> resources.get(Type.NODE, status.node()))
+                .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
+                .isPresent();
+    }
+
+    /**
+     * Returns an instance's health. A running instance without reports keeps its previous state.
+     */
+    private static Presence presence(
+            Resource<InstanceSpec, InstanceStatus> instance,
+            List<Health> opinions,
+            Optional<Seen> was) {
+        InstanceStatus.State state =
+                instance.status().map(InstanceStatus::state).orElse(InstanceStatus.State.PENDING);
+        if (state == InstanceStatus.State.PENDING) {
+            return Presence.COMING;
+        }
+        if (state != InstanceStatus.State.RUNNING) {
+            return Presence.SILENT;
+        }
+        if (opinions.isEmpty()) {
+            return was.map(Seen::presence).orElse(Presence.COMING);
+        }
+        return opinions.stream().anyMatch(o -> o != Health.DOWN)
+                ? Presence.ANSWERING
+                : Presence.SILENT;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Describes an update that was rolled back, for its operation, its event and the cluster status.
+ */
+final class RollbackNotice {
+
+    private static final Duration SHOWN_FOR = Duration.ofDays(1);
+
+    private RollbackNotice() {}
+
+    /** Names the refused image, the restored one, and an instance whose logs show the cause. */
+    static String message(
+            Resources resources,
+            ElasticSpec refused,
+            InstanceSpec restored,
+            List<Resource<InstanceSpec, InstanceStatus>> members) {
+        String example =
+                members.stream()
+                        .filter(
+                                i ->
+                                        i.spec()
+                                                        .owner()
+                                                        .flatMap(InstanceSpec.Owner::memberVersion)
+                                                        .orElseThrow()
+                                                == refused.version())
+                        .min(Comparator.comparing(i -> i.meta().createdAt()))
+                        .map(RollbackNotice::example)
+                        .orElse("");
+        return "The update with image '%s' was rolled back: its instances did not answer."
+                        .formatted(image(resources, refused.member()))
+                + " The cluster keeps image '%s'.%s".formatted(image(resources, restored), example);
+    }
+
+    /** The message, while it is recent enough to be a warning. */
+    static Optional<String> warning(Optional<ElasticState.Refusal> refusal, Instant now) {
+        return refusal.filter(r -> now.isBefore(r.at().plus(SHOWN_FOR)))
+                .map(ElasticState.Refusal::message);
+    }
+
+    private static String example(Resource<InstanceSpec, InstanceStatus> instance) {
+        String why = instance.status().map(InstanceStatus::why).orElse("");
+        String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
+        return instance.spec().runsInCloud()
+                ? cause
+                : cause + " See 'covey instance logs %s'.".formatted(instance.name());
+    }
+
+    private static String image(Resources resources, InstanceSpec member) {
+        return member.runsInCloud()
+                ? member.image()
+                : resources.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
+    }
+}

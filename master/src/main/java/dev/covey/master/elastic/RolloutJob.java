@@ -1,0 +1,142 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Reports the progress of an elastic cluster's update until it completes or fails. The cluster's
+ * controller sees to that, with or without this job: to cancel it ends the waiting only.
+ *
+ * @param pause lets that much time pass
+ */
+public record RolloutJob(Clock clock, Consumer<Duration> pause) implements OperationJob {
+
+    private static final String WAIT = "Wait for healthy instances";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** How long a rollout may make no progress before it fails. */
+    private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(10);
+
+    @Override
+    public String type() {
+        return CreateElasticCluster.TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(WAIT);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        Map<String, String> asked = context.spec().parameters();
+        String id = Objects.requireNonNull(asked.get(CreateElasticCluster.CLUSTER));
+        int version = Integer.parseInt(asked.getOrDefault(CreateElasticCluster.VERSION, "1"));
+        context.stage(WAIT);
+        String said = "";
+        Set<String> reached = new HashSet<>();
+        long since = clock.nanos();
+        while (clock.since(since).compareTo(PROGRESS_TIMEOUT) < 0) {
+            context.step();
+            // One view: a roll-back changes the specification and the state together.
+            Resources resources = context.resources();
+            Resource<ClusterSpec, ClusterStatus> cluster = resources.require(Type.CLUSTER, id);
+            Optional<ElasticState> state = ElasticState.of(resources.view(), id);
+            ElasticSpec spec = cluster.spec().elastic().orElseThrow();
+            Optional<String> end = state.flatMap(s -> end(spec, version, s));
+            if (end.isEmpty()) {
+                end = state.flatMap(s -> canaryResult(resources, id, spec, s));
+            }
+            if (end.isPresent()) {
+                return end.get();
+            }
+            String says = state.map(s -> s.status().why()).orElse("");
+            if (!says.equals(said) && !says.isEmpty()) {
+                context.log(says);
+                said = says;
+            }
+            // Only the first sentence (the healthy count) shows progress; error details keep
+            // changing.
+            if (reached.add(says.split("\\. ", 2)[0])) {
+                since = clock.nanos();
+            }
+            pause.accept(POLL_INTERVAL);
+        }
+        throw failed("rollout_stuck", "Nothing has changed for ten minutes. " + said);
+    }
+
+    private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {
+        if (state.refused() == version) {
+            throw failed(
+                    "rollout_given_up",
+                    state.refusal()
+                            .map(ElasticState.Refusal::message)
+                            .orElse("The new instances did not answer."));
+        }
+        if (spec.version() != version) {
+            return Optional.of("A newer change superseded this update.");
+        }
+        if (state.proven().filter(p -> p.number() == version).isPresent()) {
+            return Optional.of("%d instances are healthy".formatted(state.answering()));
+        }
+        boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
+        return lazy && state.proven().isPresent()
+                ? Optional.of(
+                        "Only instances created from now on use the new settings. "
+                                + state.status().why())
+                : Optional.empty();
+    }
+
+    /** Returns the result once the canary instances are healthy; empty until then. */
+    private static Optional<String> canaryResult(
+            Resources resources, String id, ElasticSpec spec, ElasticState state) {
+        long fresh =
+                resources.list(Type.INSTANCE).stream()
+                        .filter(
+                                i ->
+                                        i.spec()
+                                                .owner()
+                                                .filter(o -> o.cluster().equals(id))
+                                                .flatMap(InstanceSpec.Owner::memberVersion)
+                                                .filter(version -> version == spec.version())
+                                                .isPresent())
+                        .map(i -> state.seen().get(i.id()))
+                        .filter(seen -> seen != null && seen.presence() == Presence.ANSWERING)
+                        .count();
+        int canary = spec.rollout().canary();
+        return canary > 0 && fresh >= canary && state.leaving().isEmpty()
+                ? Optional.of(
+                        "%d of %d instances are updated. 'covey cluster rollout' replaces the others."
+                                .formatted(fresh, state.size()))
+                : Optional.empty();
+    }
+
+    private static ProblemException failed(String code, String why) {
+        return new ProblemException(new Problem.Failed(code, why.strip()));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.covey.master.fleet;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Links an existing cluster ({@code POST /v1/clusters} with {@code link}) after checking that it
+ * responds.
+ */
+public final class ClusterLinkHandler {
+
+    private static final int MAX_ADDRESSES = 8;
+
+    private final CommandExecutor executor;
+    private final RemoteClient client;
+    private final LinkedClusterCache cache;
+    private final StoreSealer seals;
+    private final IdGenerator ids;
+
+    /** Creates the handler. */
+    public ClusterLinkHandler(CommandExecutor executor, RemoteClient client, LinkedClusterCache cache, StoreSealer seals, IdGenerator ids) {
+        this.executor = executor;
+        this.client = client;
+        this.cache = cache;
+        this.seals = seals;
+        this.ids = ids;
+    }
+
+    public ApiResponse link(ApiCall call) {
+        var body = call.body(LinkClusterRequest.class);
+        String name = body.name().orElse("");
+        var link = body.link().orElseThrow(ClusterLinkHandler::missing);
+        RemoteClusterAccess access = contact(link);
+        if (!name.isEmpty()) {
+            FieldChecks.name("name", name);
+        }
+        LinkedClusterSnapshot snapshot = client.fetchStatus(access);
+        ApiResponse response =
+                executor.accept(
+                        call,
+                        new LinkCluster(
+                                ids.id(),
+                                snapshot.cluster(),
+                                name.isEmpty() ? snapshot.name() : name,
+                                access.addresses(),
+                                access.caDigest(),
+                                access.token(),
+                                seals));
+        cache.seen(snapshot.cluster(), snapshot);
+        return response;
+    }
+
+    private static RemoteClusterAccess contact(RemoteAccessRequest link) {
+        List<String> addresses = new ArrayList<>(List.of(link.address()));
+        addresses.addAll(link.otherAddresses().orElse(List.of()));
+        FieldChecks.maxCount("link.otherAddresses", addresses.size() - 1, MAX_ADDRESSES - 1);
+        String digest = link.caDigest().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+        FieldChecks.that(
+                digest.matches("[0-9a-f]{64}"),
+                "link.caDigest",
+                "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
+                digest);
+        String token = link.token();
+        if (!BearerTokens.isApi(token)) {
+            throw new ProblemException(
+                    new Problem.Invalid(
+                            "link.token",
+                            "an API token, as 'covey token create' prints it there",
+                            "something else"));
+        }
+        return new RemoteClusterAccess(addresses.stream().map(ClusterLinkHandler::endpoint).toList(), digest, token);
+    }
+
+    private static HostPort endpoint(String address) {
+        String plain = address.replaceFirst("^https://", "").replaceFirst("/$", "");
+        return HostPort.parse("link.address", plain, NodePorts.at(NodePorts.DEFAULT_BASE).https());
+    }
+
+    private static ProblemException missing() {
+        return new ProblemException(
+                new Problem.Invalid("link", "given, or server for a new cluster", "missing"));
+    }
+
+    /** The request to link the cluster. */
+    public record LinkClusterRequest(Optional<String> name, Optional<RemoteAccessRequest> link) {}
+
+    /** The remote access in a request. */
+    record RemoteAccessRequest(
+            String address, Optional<List<String>> otherAddresses, String caDigest, String token) {}
+}

@@ -1,0 +1,249 @@
+package dev.covey.master.instances;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.membership.ServerProvisioner;
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** REST endpoints for images. Uploads are resumable and use chunks small enough for any proxy. */
+public final class ImageEndpoints {
+
+    /** Maximum size of a chunk served to nodes, in bytes. */
+    public static final int LARGEST_PART = 4 << 20;
+
+    private static final String TAG = "instances";
+    private static final String BYTES = "application/octet-stream";
+    private static final String ALL = SELF + "/images";
+    private static final String ONE = ALL + "/{image}";
+
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final BlobStore blobs;
+    private final ServerProvisioner passwords;
+    private final IdGenerator ids;
+
+    /**
+     * Creates the endpoints.
+     *
+     * @param blobs image contents on this master
+     * @param passwords holds registry passwords
+     */
+    public ImageEndpoints(CommandExecutor executor, ListHandler lists, BlobStore blobs, ServerProvisioner passwords, IdGenerator ids) {
+        this.executor = executor;
+        this.lists = lists;
+        this.blobs = blobs;
+        this.passwords = passwords;
+        this.ids = ids;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.reads(
+                        ALL,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists images, by name.", ImageView.class),
+                        call -> lists.of(call, Kind.IMAGE)),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
+                                TAG,
+                                "Creates an image. Upload its content separately.",
+                                CreateImageRequest.class,
+                                ImageView.class),
+                        this::create),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL + ":pull",
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Pulls an image from a registry, using a worker.",
+                                EndpointDoc.Payload.of(PullImageRequest.class),
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        this::pull),
+                ApiEndpoint.reads(
+                        ONE,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns an image.", ImageView.class),
+                        this::get),
+                ApiEndpoint.writes(
+                        RequestMethod.PUT,
+                        ONE + "/content",
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Uploads up to 256 KiB of content at byte ?offset. An empty body"
+                                        + " returns the upload's progress.",
+                                EndpointDoc.Payload.of(BYTES),
+                                200,
+                                EndpointDoc.Payload.of(ImageProgressView.class)),
+                        this::upload),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Deletes an image that no instance uses."),
+                        call ->
+                                executor.finish(
+                                        call,
+                                        new DeleteUnused<>(
+                                                Type.IMAGE,
+                                                InstanceSpec::image,
+                                                call.variable("image"),
+                                                call.ifMatch()))),
+                ApiEndpoint.reads(
+                        "/v1/image-contents/{digest}",
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Downloads up to 4 MiB of image content from ?offset. For nodes"
+                                        + " only.",
+                                BYTES),
+                        this::download));
+    }
+
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.IMAGE, call.variable("image")));
+    }
+
+    private ApiResponse create(ApiCall call) {
+        var body = call.body(CreateImageRequest.class);
+        String name = body.name();
+        ImageSpec image = new ImageSpec(body.digest(), body.bytes(), body.layout(), false);
+        return executor.create(call, new CreateInstanceDependency(name, image));
+    }
+
+    private ApiResponse pull(ApiCall call) {
+        var body = call.body(PullImageRequest.class);
+        StartPull start =
+                new StartPull(
+                        ids.id(),
+                        body.name(),
+                        body.reference(),
+                        body.user().orElse(""),
+                        body.node().orElse(""));
+        Optional<String> password = body.password();
+        if (start.user().isEmpty() != password.isEmpty()) {
+            throw HttpErrors.malformed(
+                    "half_a_login", "Expected both 'user' and 'password' for a registry, or none.");
+        }
+        password.ifPresent(each -> passwords.remember(start.id(), each));
+        return executor.accept(call, start);
+    }
+
+    private ApiResponse upload(ApiCall call) {
+        var image = executor.reader().local().find(Type.IMAGE, call.variable("image"));
+        ImageSpec spec = image.spec();
+        byte[] content = call.request().body();
+        long arrived = append(spec, offset(call.request().target()), content);
+        if (arrived == spec.bytes() && !spec.whole()) {
+            var _ = executor.execute(call, new CompleteImage(image.id()));
+        }
+        return ApiResponse.json(new ImageProgressView(arrived));
+    }
+
+    private long append(ImageSpec image, long offset, byte[] content) {
+        try {
+            return content.length == 0
+                    ? blobs.receivedBytes(image.digest())
+                    : blobs.append(image.digest(), image.bytes(), offset, ByteBuffer.wrap(content));
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Conflict(
+                            "image_content",
+                            "Expected to store this part of the image, but: %s. Import it again."
+                                    .formatted(e.getMessage())));
+        }
+    }
+
+    /** Serves image content to nodes only, because images may contain secrets. */
+    private ApiResponse download(ApiCall call) {
+        boolean member =
+                ForwardedHeaders.node(call.request(), executor.reader().local()).isPresent()
+                        && !ForwardedHeaders.is(call.request());
+        Path file =
+                Optional.of(call.variable("digest"))
+                        .filter(digest -> member && digest.matches("[0-9a-f]{64}"))
+                        .flatMap(blobs::find)
+                        .orElseThrow(HttpErrors::noSuchPath);
+        try (FileChannel from = FileChannel.open(file)) {
+            long offset = offset(call.request().target());
+            long left = Math.max(0, from.size() - offset);
+            ByteBuffer part = ByteBuffer.allocate((int) Math.min(LARGEST_PART, left));
+            while (part.hasRemaining() && from.read(part, offset + part.position()) >= 0) {}
+            return ApiResponse.of(200, BYTES, part.array());
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Failed(
+                            "image_content",
+                            "Expected to read an image, but: %s. Check this master's disk."
+                                    .formatted(e.getMessage())));
+        }
+    }
+
+    private static long offset(RequestTarget target) {
+        String text = target.parameter("offset").orElse("0");
+        if (!text.matches("[0-9]{1,15}")) {
+            throw HttpErrors.malformed("malformed_offset", "Expected 'offset' to be a number.");
+        }
+        return Long.parseLong(text);
+    }
+
+    /**
+     * The request to pull the image.
+     *
+     * @param reference As docker pull takes it, such as docker.io/library/nginx:stable.
+     * @param user Registry user name; empty for anonymous access.
+     * @param node The worker that gets it, by name or id; empty for any.
+     * @param password That user's password or token. Kept in memory until it is used.
+     */
+    record PullImageRequest(
+            String name,
+            String reference,
+            Optional<String> user,
+            Optional<String> node,
+            Optional<String> password) {
+
+        @Override
+        public String toString() {
+            return "PullImageRequest[redacted]";
+        }
+    }
+
+    /** The request to create one image. */
+    record CreateImageRequest(String name, String digest, long bytes, ImageSpec.Layout layout) {}
+
+    /** The number of bytes uploaded so far. */
+    record ImageProgressView(long arrived) {}
+}

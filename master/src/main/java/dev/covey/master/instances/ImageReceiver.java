@@ -1,0 +1,91 @@
+package dev.covey.master.instances;
+
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.wire.request.MessageBytes;
+import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.Said;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Receives images that workers upload to the masters. */
+public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, BlobStore images) {
+
+    /** The stage name shown to users. */
+    static final String STAGE = "Upload it to the masters";
+
+    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final int PIECES_BETWEEN_LOOKS = 256;
+
+    /** Asks a worker to produce an image and stores it under {@code name}. */
+    void fetch(JobContext context, String node, Errand.Builder errand, String name)
+            throws InterruptedException, IOException {
+        try (NodeRequestBroker.ActiveRequest worker = broker.ask(node, errand)) {
+            Content content = heard(context, worker).getContent();
+            context.stage(STAGE);
+            ImageSpec image =
+                    new ImageSpec(
+                            content.getDigest(),
+                            content.getLength(),
+                            ImageSpec.Layout.ARCHIVE,
+                            false);
+            steps.run(context, "image", new CreateInstanceDependency(name, image));
+            receive(context, worker, name, image);
+        }
+    }
+
+    private void receive(JobContext context, NodeRequestBroker.ActiveRequest worker, String name, ImageSpec image)
+            throws InterruptedException, IOException {
+        boolean whole = false;
+        try {
+            long arrived = 0;
+            for (int pieces = 1; arrived < image.bytes(); pieces++) {
+                ByteBuffer piece = MessageBytes.of(heard(context, worker).getOutput());
+                int length = piece.remaining();
+                long _ = images.append(image.digest(), image.bytes(), arrived, piece);
+                arrived += length;
+                if (pieces % PIECES_BETWEEN_LOOKS == 0) {
+                    context.step();
+                }
+            }
+            String id = context.resources().find(Type.IMAGE, name).id();
+            steps.run(context, "whole", new CompleteImage(id));
+            whole = true;
+        } finally {
+            if (!whole) {
+                steps.run(
+                        context,
+                        "nothing",
+                        new DeleteUnused<>(
+                                Type.IMAGE, InstanceSpec::image, name, OptionalLong.empty()));
+            }
+        }
+    }
+
+    /** Waits for the worker's next message, checking periodically for cancellation. */
+    private static Said heard(JobContext context, NodeRequestBroker.ActiveRequest worker)
+            throws InterruptedException {
+        Optional<Said> said = worker.stream().next(LOOK);
+        while (said.isEmpty() && !worker.stream().isExhausted()) {
+            context.step();
+            said = worker.stream().next(LOOK);
+        }
+        String why =
+                said.map(Said::getFailure)
+                        .orElse("Its worker disconnected. Try again when it is back.");
+        if (!why.isEmpty()) {
+            throw new ProblemException(new Problem.Failed("image_failed", why));
+        }
+        return said.orElseThrow();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.covey.master.instances;
+
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.server.NodeReplyListener;
+import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.Told;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+
+/**
+ * Sends requests such as logs and exec from the active master to nodes. Safe from any thread;
+ * blocks.
+ */
+public final class NodeRequestBroker implements NodeReplyListener {
+
+    /** Longer than an instance may take to stop during a restart. */
+    private static final Duration BEGUN_WITHIN = Duration.ofSeconds(18);
+
+    private static final Duration NAMED_WITHIN = Duration.ofSeconds(10);
+
+    private static final int SECRET_BYTES = 16;
+
+    /** Maximum number of pending requests. */
+    private static final int MOST = 500;
+
+    private final BiConsumer<String, Errand> session;
+    private final TaskRunner tasks;
+    private final IdGenerator ids;
+    private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
+
+    private record Waiting(String node, CompletableFuture<ActiveRequest> begun) {}
+
+    /**
+     * A node request in progress. The caller must close it.
+     *
+     * @param first the node's first reply
+     */
+    public record ActiveRequest(Said first, BlockingBidiStream<Said, Told> stream) implements AutoCloseable {
+        @Override
+        public void close() {
+            stream.close();
+        }
+    }
+
+    /**
+     * Creates the broker.
+     *
+     * @param session sends a request over a node's session, if it has one
+     */
+    public NodeRequestBroker(BiConsumer<String, Errand> session, TaskRunner tasks, IdGenerator ids) {
+        this.session = session;
+        this.tasks = tasks;
+        this.ids = ids;
+    }
+
+    /**
+     * Sends a request to a node and waits for its first reply.
+     *
+     * @throws ProblemException if the node reports a failure or does not reply
+     */
+    public ActiveRequest ask(String node, Errand.Builder errand) {
+        if (waiting.size() >= MOST) {
+            throw unavailable("Too many concurrent requests. Try again in a moment.");
+        }
+        String id = HexFormat.of().formatHex(ids.secret(SECRET_BYTES));
+        Waiting one = new Waiting(node, new CompletableFuture<>());
+        waiting.put(id, one);
+        try {
+            session.accept(node, errand.setId(id).build());
+            ActiveRequest request = one.begun().get(BEGUN_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            if (request.first().getWhatCase() == Said.WhatCase.FAILURE) {
+                request.close();
+                throw new ProblemException(
+                        new Problem.Failed("errand_failed", request.first().getFailure()));
+            }
+            return request;
+        } catch (TimeoutException e) {
+            throw unavailable("Its worker does not answer. Check 'covey node list'.");
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable("This master is shutting down.");
+        } finally {
+            waiting.remove(id);
+        }
+    }
+
+    private static ProblemException unavailable(String message) {
+        return new ProblemException(new Problem.Unavailable(message, Duration.ofSeconds(5)));
+    }
+
+    @Override
+    public void onReply(String node, BlockingBidiStream<Said, Told> stream) {
+        tasks.execute(() -> match(node, stream));
+    }
+
+    /** Matches a reply stream to its request, accepting it only from the node that was asked. */
+    private void match(String node, BlockingBidiStream<Said, Told> stream) {
+        try {
+            Optional<Said> first = stream.next(NAMED_WITHIN);
+            boolean taken =
+                    first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
+                            .filter(one -> one.node().equals(node))
+                            .filter(one -> one.begun().complete(new ActiveRequest(first.get(), stream)))
+                            .isPresent();
+            if (!taken) {
+                stream.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            stream.close();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.covey.master.instances;
+
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.Optional;
+
+/**
+ * What a worker last reported of an instance, in the row {@code o/instance/ID}.
+ *
+ * @param state active, preparing, stopped, failed or unstartable
+ * @param why one sentence if it does not run
+ */
+public record ObservedInstance(String node, String state, String why) {
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/instance/";
+
+    /** Whether it failed without ever running on this worker, so that it has no data there. */
+    public boolean neverStarted() {
+        return state.equals("unstartable");
+    }
+
+    /** The key of an instance's row. */
+    public static String row(String instance) {
+        return PREFIX + instance;
+    }
+
+    /** The last report of an instance. */
+    public static Optional<ObservedInstance> of(StoreView view, String instance) {
+        return view.get(row(instance)).map(ObservedInstance::read);
+    }
+
+    private static ObservedInstance read(StoreRow row) {
+        return Json.read(row.value(), ObservedInstance.class);
+    }
+
+    /** The change that writes it. */
+    public RowMutation put(String instance) {
+        return new RowMutation.Put(row(instance), Json.bytes(this));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.covey.master.instances.scheduler;
+
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.PublishedPort;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The resources and constraints that a worker must satisfy for an instance.
+ *
+ * @param ports of the worker
+ * @param watchdog whether it must never run twice, so that the worker must be able to stop it
+ * @param network whether it is in a network, in which others must reach it
+ * @param failedOn ids of workers on which it did not run
+ */
+public record ResourceRequirements(
+        int cpuMillis,
+        long memoryBytes,
+        long diskBytes,
+        Set<Integer> ports,
+        boolean watchdog,
+        boolean network,
+        InstanceSpec.Placement placement,
+        Set<String> failedOn) {
+
+    /** Copies the sets. */
+    public ResourceRequirements {
+        ports = Set.copyOf(ports);
+        failedOn = Set.copyOf(failedOn);
+    }
+
+    /** Returns a copy that excludes the workers on which the instance failed. */
+    public ResourceRequirements failedOn(Set<String> workers) {
+        return new ResourceRequirements(cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers);
+    }
+
+    /** Returns the requirements of a flavor, without placement constraints. */
+    public static ResourceRequirements of(FlavorSpec flavor) {
+        return new ResourceRequirements(
+                flavor.cpuMillis(),
+                flavor.memoryBytes(),
+                flavor.diskBytes(),
+                Set.of(),
+                false,
+                false,
+                InstanceSpec.Placement.NONE,
+                Set.of());
+    }
+
+    /** Returns the requirements of an instance. */
+    public static ResourceRequirements of(ContainerSpec instance, FlavorSpec flavor) {
+        return new ResourceRequirements(
+                flavor.cpuMillis(),
+                flavor.memoryBytes(),
+                flavor.diskBytes(),
+                instance.ports().stream()
+                        .map(PublishedPort::outside)
+                        .collect(Collectors.toUnmodifiableSet()),
+                instance.kind() == InstanceClass.SINGLETON,
+                !instance.setting().network().isEmpty(),
+                instance.wish(),
+                Set.of());
+    }
+}

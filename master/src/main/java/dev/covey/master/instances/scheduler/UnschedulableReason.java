@@ -1,0 +1,17 @@
+package dev.covey.master.instances.scheduler;
+
+/** The reasons why an instance cannot run on a worker, in the order they are reported. */
+enum UnschedulableReason {
+    ANOTHER_NODE,
+    ANOTHER_ZONE,
+    CLOSED,
+    FAILED,
+    LEASH,
+    NETWORK,
+    TOGETHER,
+    APART,
+    PORTS,
+    MEMORY,
+    DISK,
+    CPU
+}

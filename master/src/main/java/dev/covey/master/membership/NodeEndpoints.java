@@ -1,0 +1,207 @@
+package dev.covey.master.membership;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ListHandler;
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** REST endpoints for nodes, the machines of the cluster. */
+public final class NodeEndpoints {
+
+    private static final String TAG = "nodes";
+    private static final String ALL = SELF + "/nodes";
+    private static final String ONE = ALL + "/{node}";
+
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final SshConnectHandler handler;
+    private final LeadershipTransferHandler transfer;
+
+    /** Creates the endpoints. */
+    public NodeEndpoints(CommandExecutor executor, ListHandler lists, SshConnectHandler handler, LeadershipTransferHandler transfer) {
+        this.executor = executor;
+        this.lists = lists;
+        this.handler = handler;
+        this.transfer = transfer;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.live(
+                        ALL,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists nodes, by name.", NodeView.class),
+                        call -> lists.of(call, Kind.NODE)),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Adds a server to the cluster over SSH.",
+                                EndpointDoc.Payload.of(SshConnectHandler.ConnectNodeRequest.class),
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        handler::connect),
+                ApiEndpoint.live(
+                        ONE,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a node.", NodeView.class),
+                        this::get),
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
+                        this::change),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds."),
+                        this::delete),
+                verb(
+                        ":drain",
+                        "Drains a node: it gets no new users, and its movable instances are"
+                                + " rescheduled.",
+                        NodeSpec.Availability.DRAINED),
+                verb(
+                        ":maintenance",
+                        "Puts a node into maintenance.",
+                        NodeSpec.Availability.MAINTENANCE),
+                verb(
+                        ":resume",
+                        "Returns a node to service after draining or maintenance.",
+                        NodeSpec.Availability.ACTIVE),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + ":makeMaster",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Makes a standby the active master (200, Node). For a worker,"
+                                    + " starts a swap that waits for its confirmation code (202,"
+                                    + " Operation).",
+                                NodeView.class),
+                        transfer::makeMaster));
+    }
+
+    private ApiEndpoint verb(String verb, String summary, NodeSpec.Availability availability) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
+                ONE + verb,
+                AccessLevel.ADMIN,
+                EndpointDoc.reads(TAG, summary, NodeView.class),
+                call ->
+                        executor.change(
+                                call,
+                                new ChangeNode(
+                                        call.variable("node"),
+                                        call.ifMatch(),
+                                        NodeInput.of(availability))));
+    }
+
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.NODE, call.variable("node")));
+    }
+
+    private ApiResponse change(ApiCall call) {
+        var body = call.body(UpdateNodeRequest.class);
+        NodeInput input =
+                new NodeInput(
+                        body.name(),
+                        body.zone(),
+                        body.links().map(NodeInputParser::links),
+                        body.publicAddress(),
+                        body.coefficientMilli(),
+                        body.availability(),
+                        body.standInSeconds(),
+                        new LabelPatch(body.labels()));
+        Optional<String> role = body.role();
+        role.ifPresent(words -> keepsRole(call, words));
+        return executor.change(call, new ChangeNode(call.variable("node"), call.ifMatch(), input));
+    }
+
+    /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
+    private void keepsRole(ApiCall call, String words) {
+        Resource<NodeSpec, NodeStatus> node =
+                executor.reader().local().find(Type.NODE, call.variable("node"));
+        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(words));
+        if (!roles.equals(node.spec().roles())) {
+            String name = node.name();
+            throw CommandPreconditions.conflict(
+                    "role_fixed",
+                    "Expected node '%s' to keep its role, %s, but the request changes it to %s."
+                                    .formatted(
+                                            name,
+                                            NodeInputParser.words(node.spec().roles()),
+                                            NodeInputParser.words(roles))
+                            + way(name, node.spec().roles(), roles));
+        }
+    }
+
+    private static String way(String name, Set<NodeRole> from, Set<NodeRole> to) {
+        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
+            return " Use 'covey master add %s'.".formatted(name);
+        }
+        if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {
+            return " Use 'covey master remove %s'.".formatted(name);
+        }
+        return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
+                + " again with a join string from 'covey join-info --role %s'."
+                        .formatted(NodeInputParser.words(to));
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        String node = call.variable("node");
+        if (call.request().target().flag("plan")) {
+            ReadResult result = executor.reading(call);
+            return result.mark(
+                    ApiResponse.json(
+                            new DeletionPlanner(result.resources(), executor.live())
+                                    .node(result.resources().find(Type.NODE, node))));
+        }
+        transfer.checkRemovable(node, call.request().target().flag("force"));
+        return executor.finish(call, new DeleteNode(node, call.ifMatch()));
+    }
+
+    /**
+     * The request to update the node.
+     *
+     * @param standInSeconds 10 or more: how long another master must be lost before this worker
+     *     takes its place. 0: never.
+     */
+    record UpdateNodeRequest(
+            Optional<String> name,
+            Optional<String> zone,
+            Optional<List<NodeInputParser.NodeLinkRequest>> links,
+            Optional<String> publicAddress,
+            @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
+            Optional<NodeSpec.Availability> availability,
+            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
+            Map<String, Optional<String>> labels,
+            Optional<String> role) {}
+}

@@ -1,0 +1,122 @@
+package dev.covey.master.membership;
+
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NodeLink;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.NodeRole;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Parses SSH credentials, links and node roles from API requests. */
+public final class NodeInputParser {
+
+    private static final int SSH = 22;
+
+    private NodeInputParser() {}
+
+    public static ServerProvisioner.Access access(SshServerRequest server) {
+        ServerProvisioner.Access access =
+                new ServerProvisioner.Access(
+                        server.host(),
+                        server.port().orElse(SSH),
+                        server.user().orElse("root"),
+                        server.password(),
+                        server.privateKey(),
+                        server.hostKey());
+        FieldChecks.host("server.host", access.host());
+        FieldChecks.that(
+                access.user().matches("[a-z_][a-zA-Z0-9._-]{0,31}"),
+                "server.user",
+                "a user name",
+                access.user());
+        boolean one = access.password().isPresent() != access.privateKey().isPresent();
+        FieldChecks.that(one, "server", "with either password or privateKey", "neither or both");
+        access.hostKey()
+                .ifPresent(
+                        key ->
+                                FieldChecks.that(
+                                        key.matches("SHA256:[A-Za-z0-9+/]{43}=?"),
+                                        "server.hostKey",
+                                        "SHA256: and 43 characters of base64",
+                                        key));
+        return access;
+    }
+
+    /** The links of a node. */
+    static List<NodeLink> links(List<NodeLinkRequest> links) {
+        return links.stream().map(NodeInputParser::link).toList();
+    }
+
+    private static NodeLink link(NodeLinkRequest body) {
+        NodeLink link =
+                new NodeLink(
+                        body.number().orElseThrow(NodeInputParser::noNumber),
+                        body.address(),
+                        body.priority().orElse(0));
+        return link;
+    }
+
+    private static ProblemException noNumber() {
+        return new ProblemException(new Problem.Invalid("number", "a number", "missing"));
+    }
+
+    private static final String ROLES = "worker, master, master,worker, witness or observer";
+
+    /** One of {@link #ROLES}; an observer is a master, too. */
+    static Set<NodeRole> roles(Optional<String> words) {
+        Set<NodeRole> roles = EnumSet.noneOf(NodeRole.class);
+        for (String word : words.orElse("worker").split(",", -1)) {
+            Optional<NodeRole> role =
+                    Arrays.stream(NodeRole.values())
+                            .filter(r -> r.name().toLowerCase(Locale.ROOT).equals(word.strip()))
+                            .findFirst();
+            FieldChecks.that(role.isPresent(), "role", ROLES, word);
+            roles.add(role.orElseThrow());
+        }
+        if (roles.contains(NodeRole.OBSERVER)) {
+            roles.add(NodeRole.MASTER);
+        }
+        FieldChecks.that(
+                !roles.contains(NodeRole.WITNESS) || roles.size() == 1,
+                "role",
+                ROLES,
+                words.orElse(""));
+        return roles;
+    }
+
+    /** Formats roles; the inverse of {@link #roles}. */
+    static String words(Set<NodeRole> roles) {
+        return roles.stream()
+                .sorted()
+                .map(r -> r.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(","));
+    }
+
+    /** The node link in a request. */
+    record NodeLinkRequest(
+            @IntRange(min = 0, max = NodeLink.LAST) Optional<Integer> number,
+            String address,
+            @IntRange(min = 0, max = 255) Optional<Integer> priority) {}
+
+    /** The SSH server in a request. */
+    public record SshServerRequest(
+            String host,
+            @IntRange(min = 1, max = 65535) Optional<Integer> port,
+            Optional<String> user,
+            Optional<String> password,
+            Optional<String> privateKey,
+            Optional<String> hostKey) {
+
+        @Override
+        public String toString() {
+            return "SshServerRequest[redacted]";
+        }
+    }
+}

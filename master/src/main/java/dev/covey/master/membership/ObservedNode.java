@@ -1,0 +1,95 @@
+package dev.covey.master.membership;
+
+import dev.covey.model.HostAlert;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an agent last reported of its node, in the row {@code o/node/ID}.
+ *
+ * @param version of Covey; empty until it first reported
+ * @param warnings for people, at most 16
+ * @param capacity what it can give to instances; empty until it has said
+ * @param alerts what it has measured on its machine, at most one for each cause
+ */
+public record ObservedNode(
+        String version,
+        List<String> warnings,
+        Optional<Capacity> capacity,
+        List<HostAlert> alerts) {
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/node/";
+
+    /** Nothing reported yet. */
+    public static final ObservedNode NONE = new ObservedNode("", List.of(), Optional.empty());
+
+    /**
+     * The resources and features that a node offers to instances.
+     *
+     * @param cpuMillis thousandths of a CPU
+     * @param containers whether it has a container engine
+     * @param leash whether it has a singleton watchdog
+     * @param balancer whether it can run load balancers
+     * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
+     */
+    public record Capacity(
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            boolean containers,
+            boolean leash,
+            boolean balancer,
+            String tunnelKey) {
+
+        private static final String KEY = "[A-Za-z0-9+/]{43}=";
+
+        /** Discards a malformed tunnel key. */
+        public Capacity {
+            tunnelKey = tunnelKey != null && tunnelKey.matches(KEY) ? tunnelKey : "";
+        }
+    }
+
+    private static final int MAX_WARNINGS = 16;
+    private static final int LONGEST = 300;
+
+    /** Truncates oversized values. */
+    public ObservedNode {
+        version = cut(version);
+        warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
+        alerts = alerts == null ? List.of() : List.copyOf(alerts);
+    }
+
+    /** A report without alerts. */
+    public ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity) {
+        this(version, warnings, capacity, List.of());
+    }
+
+    /** Truncates untrusted text to 300 characters and blanks control characters. */
+    public static String cut(String text) {
+        String clean = text.replaceAll("\\p{Cntrl}", " ");
+        return clean.length() <= LONGEST ? clean : clean.substring(0, LONGEST - 1) + "…";
+    }
+
+    /** The key of a node's row. */
+    public static String row(String node) {
+        return PREFIX + node;
+    }
+
+    /** The last report of a node. */
+    public static ObservedNode of(StoreView view, String node) {
+        return view.get(row(node)).map(ObservedNode::read).orElse(NONE);
+    }
+
+    private static ObservedNode read(StoreRow row) {
+        return Json.read(row.value(), ObservedNode.class);
+    }
+
+    /** The change that writes it. */
+    public RowMutation put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.covey.master.openstack;
+
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ListHandler;
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.CloudSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * REST endpoints for the OpenStack clouds that elastic clusters run in. A cloud is added only if
+ * Covey can log in to it.
+ */
+public final class CloudEndpoints {
+
+    private static final String TAG = "instances";
+    private static final String ALL = SELF + "/clouds";
+    private static final String ONE = ALL + "/{cloud}";
+
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final StoreSealer seals;
+    private final StackEffectHandler keeper;
+    private final IdGenerator ids;
+
+    /** Creates the endpoints. */
+    public CloudEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+        this.executor = executor;
+        this.lists = lists;
+        this.seals = seals;
+        this.keeper = keeper;
+        this.ids = ids;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.reads(
+                        ALL,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(TAG, "Lists clouds, by name.", CloudView.class),
+                        call -> lists.of(call, Kind.CLOUD)),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
+                                TAG,
+                                "Adds a cloud after verifying its credentials.",
+                                CreateCloudRequest.class,
+                                CloudView.class),
+                        this::create),
+                ApiEndpoint.reads(
+                        ONE,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(TAG, "Returns a cloud.", CloudView.class),
+                        this::get),
+                ApiEndpoint.reads(
+                        ONE + "/offer",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Lists the cloud's resources that elastic clusters can use.",
+                                ProjectInventory.class),
+                        this::offer),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Removes a cloud that is no longer in use."),
+                        call ->
+                                executor.finish(
+                                        call,
+                                        new DeleteCloud(call.variable("cloud"), call.ifMatch()))));
+    }
+
+    private ApiResponse get(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        return executor.show(result, result.resources().find(Type.CLOUD, call.variable("cloud")));
+    }
+
+    private ApiResponse offer(ApiCall call) {
+        var cloud = executor.reading(call).resources().find(Type.CLOUD, call.variable("cloud"));
+        return ApiResponse.json(Json.tree(keeper.inventory(cloud)));
+    }
+
+    private static String authorities(CreateCloudRequest body) {
+        String pem = body.caCertificate().orElse("");
+        // Rejects invalid PEM before connecting to the cloud.
+        return pem.isEmpty() ? "" : PemCodec.text(PemCodec.certificates(pem));
+    }
+
+    private ApiResponse create(ApiCall call) {
+        var body = call.body(CreateCloudRequest.class);
+        String name = body.name();
+        FieldChecks.name("name", name);
+        String secret = body.secret();
+        FieldChecks.text("secret", secret, 1, 4096);
+        String id = ids.id();
+        CloudSpec cloud =
+                new CloudSpec(
+                        body.authUrl(),
+                        body.region().orElse(""),
+                        new CloudSpec.Account(
+                                body.user(), body.domain().orElse(""), body.project().orElse("")),
+                        seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
+                        authorities(body),
+                        body.network(),
+                        body.publicNetwork().orElse(""),
+                        body.dnsZone().orElse(""));
+        CloudResourceValidator validator = new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
+        validator.check("network", cloud.network());
+        validator.check("publicNetwork", cloud.publicNetwork());
+        return executor.create(call, new CreateCloud(id, name, cloud));
+    }
+
+    /**
+     * The request to create one cloud.
+     *
+     * @param authUrl Keystone URL, such as https://cloud.example.org:5000/v3.
+     * @param user A user's name, or the id of an application credential.
+     * @param domain Domain of the user and the project; none with an application credential.
+     * @param network Default network for servers.
+     * @param publicNetwork External network for public addresses.
+     * @param dnsZone DNS zone for cluster names.
+     * @param caCertificate CA certificates in PEM format, if the cloud uses a private CA.
+     */
+    record CreateCloudRequest(
+            String name,
+            String secret,
+            String authUrl,
+            Optional<String> region,
+            String user,
+            Optional<String> domain,
+            Optional<String> project,
+            String network,
+            Optional<String> publicNetwork,
+            Optional<String> dnsZone,
+            Optional<String> caCertificate) {}
+}

@@ -1,0 +1,54 @@
+package dev.covey.master.openstack;
+
+import dev.covey.master.instances.DeleteUnused;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import java.util.OptionalLong;
+
+/**
+ * Removes a cloud, unless Covey still needs its credentials for resources there.
+ *
+ * @param name id or name
+ * @param revision the expected revision, if any
+ */
+public record DeleteCloud(String name, OptionalLong revision) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.CLOUD;
+    }
+
+    @Override
+    public String verb() {
+        return "delete";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        CommandPlan plan =
+                new DeleteUnused<>(Type.CLOUD, DeleteCloud::cloud, name, revision).plan(context);
+        String id = context.resources().find(Type.CLOUD, name).id();
+        HeldStack.all(context.resources().view()).stream()
+                .filter(stack -> stack.cloud().equals(id))
+                .findFirst()
+                .ifPresent(
+                        stack -> {
+                            throw CommandPreconditions.conflict(
+                                    "in_use",
+                                    "Expected no stacks in the cloud, but stack '%s' is still being removed. Try again when it is gone."
+                                            .formatted(stack.name()));
+                        });
+        plan.builder().expectUnchanged(HeldStack.PREFIX);
+        return plan;
+    }
+
+    private static String cloud(InstanceSpec instance) {
+        return instance.setting().cloud();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
+import java.io.ByteArrayOutputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * An authorized API request, as passed to an endpoint's handler.
+ *
+ * @param variables decoded path variables
+ * @param authenticatedCaller the caller; empty if admitted without a token or session
+ * @param requestId chosen by the caller, or generated
+ */
+public record ApiCall(
+        ApiRequest request, Map<String, String> variables, Optional<ApiCaller> authenticatedCaller, String requestId) {
+
+    /** The header that makes a write idempotent. */
+    public static final String REQUEST_ID = "Request-Id";
+
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+
+    /** The id that the caller chose, or a new one. */
+    static String requestId(ApiRequest request, IdGenerator ids) {
+        String id = request.header(REQUEST_ID).orElseGet(ids::id);
+        if (!ID.matcher(id).matches()) {
+            throw HttpErrors.malformed(
+                    "malformed_header",
+                    "Expected header Request-Id to be 1-128 letters, digits or ._:-.");
+        }
+        return id;
+    }
+
+    /** Whether its id makes a repetition safe. The database does not record what instances run. */
+    boolean isRepeatable() {
+        return request.header(REQUEST_ID).isPresent()
+                && !String.join("/", request.target().segments())
+                        .matches(".*/instances/[^/]+(:restart|/commands.*)");
+    }
+
+    /** Returns the authenticated caller. */
+    public ApiCaller caller() {
+        return authenticatedCaller.orElseThrow();
+    }
+
+    /** The value of a variable of the path. */
+    public String variable(String name) {
+        String value = variables.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("no variable " + name);
+        }
+        return value;
+    }
+
+    /** Returns the request id with method, path and body, for deduplication. */
+    public IdempotencyKey idempotencyKey() {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(Json.utf8(request.method() + " " + request.target().path() + "\n"));
+        all.writeBytes(request.body());
+        return new IdempotencyKey(requestId, all.toByteArray());
+    }
+
+    /** The revision that the caller has read, from {@code If-Match}; {@code *} is any. */
+    public OptionalLong ifMatch() {
+        Optional<String> header = request.header("If-Match").map(String::strip);
+        if (header.isEmpty() || header.get().equals("*")) {
+            return OptionalLong.empty();
+        }
+        String plain = header.get().replaceAll("^\"|\"$", "");
+        if (!plain.matches("[0-9]{1,18}")) {
+            throw HttpErrors.malformed(
+                    "malformed_header", "Expected header If-Match to be a revision in quotes.");
+        }
+        return OptionalLong.of(Long.parseLong(plain));
+    }
+
+    /** Reads the JSON body into a request record, or refuses it naming the field at fault. */
+    public <R extends Record> R body(Class<R> type) {
+        return RequestBinder.read(request().json(), type);
+    }
+}

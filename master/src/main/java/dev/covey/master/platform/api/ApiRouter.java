@@ -1,0 +1,179 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RouteTable;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.StoreLeadership;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes and authorizes every API request, then handles it locally or forwards it. Never throws.
+ * Thread-safe.
+ */
+public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApiRouter.class);
+
+    private final RouteTable<ApiEndpoint> routes;
+    private final RequestAuthenticator authenticator;
+    private final StoreReader reader;
+    private final Delegates delegates;
+    private final IdGenerator ids;
+
+    /**
+     * Handlers for requests that no local endpoint answers.
+     *
+     * @param clusterForwarder forwards to linked clusters
+     * @param pages serves paths without an endpoint
+     */
+    public record Delegates(
+            StoreLeadership leadership,
+            ActiveMasterForwarder forwarder,
+            LinkedClusterForwarder clusterForwarder,
+            Function<ApiRequest, ApiResponse> pages) {}
+
+    /** Creates a router for the given endpoints. */
+    public ApiRouter(
+            List<ApiEndpoint> endpoints,
+            RequestAuthenticator authenticator,
+            StoreReader reader,
+            Delegates delegates,
+            IdGenerator ids) {
+        this.routes = new RouteTable<>();
+        endpoints.forEach(endpoint -> routes.add(endpoint.route(), endpoint));
+        this.authenticator = authenticator;
+        this.reader = reader;
+        this.delegates = delegates;
+        this.ids = ids;
+    }
+
+    @Override
+    public ApiResponse apply(ApiRequest request) {
+        ApiResponse response = SecurityHeaders.of(answer(request));
+        return request.method() == RequestMethod.HEAD ? response.withoutBody() : response;
+    }
+
+    private ApiResponse answer(ApiRequest request) {
+        try {
+            return enter(request);
+        } catch (ProblemException e) {
+            return ProblemResponses.response(e.problem());
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.error("{} {} failed", request.method(), safe(request.target().path()), e);
+            return ProblemResponses.internal();
+        }
+    }
+
+    private ApiResponse enter(ApiRequest request) {
+        ClusterPathResolver.ResolvedPath resolvedPath = ClusterPathResolver.resolve(request.target().segments(), reader.local());
+        if (resolvedPath.linked().isPresent()) {
+            AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
+            return delegates.clusterForwarder().forward(call(request, Map.of(), access), resolvedPath.linked().get());
+        }
+        Optional<RouteTable.Match<ApiEndpoint>> match =
+                routes.lookup(request.method(), resolvedPath.segments());
+        if (match.isEmpty()) {
+            return delegates.pages().apply(request);
+        }
+        ApiEndpoint endpoint = match.get().value();
+        ApiCall call = call(request, match.get().variables(), endpoint.access());
+        return endpoint.reach() == ForwardingPolicy.LOCAL
+                ? endpoint.handler().handle(call)
+                : onActiveMaster(endpoint, call);
+    }
+
+    private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access) {
+        return new ApiCall(
+                request, variables, authorize(request, access), ApiCall.requestId(request, ids));
+    }
+
+    private ApiResponse onActiveMaster(ApiEndpoint endpoint, ApiCall call) {
+        boolean forwarded = ForwardedHeaders.is(call.request());
+        Supplier<Optional<ApiResponse>> attempt =
+                () -> {
+                    if (delegates.leadership().leadershipState().isActive()) {
+                        return Optional.of(endpoint.handler().handle(call));
+                    }
+                    return forwarded ? Optional.empty() : delegates.forwarder().forward(call);
+                };
+        if (forwarded) {
+            return attempt.get().orElseThrow(ApiRouter::noActiveMaster);
+        }
+        return endpoint.reach() == ForwardingPolicy.LIVE
+                ? attempt.get().orElseGet(() -> endpoint.handler().handle(call))
+                : new FailoverRetry(delegates.leadership(), Clock.system())
+                        .run(call.isRepeatable(), attempt)
+                        .orElseThrow(ApiRouter::noActiveMaster);
+    }
+
+    private static ProblemException noActiveMaster() {
+        return new ProblemException(
+                new Problem.Unavailable(
+                        "Expected an active master, but none can be reached from here. Nothing was"
+                                + " done. Try again in a moment.",
+                        Duration.ofSeconds(1)));
+    }
+
+    private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access) {
+        boolean near = access == AccessLevel.NEARBY && request.peer().address().isLoopbackAddress();
+        boolean member =
+                access == AccessLevel.MEMBER && ForwardedHeaders.node(request, reader.local()).isPresent();
+        if (access == AccessLevel.PUBLIC || near || member) {
+            return Optional.empty();
+        }
+        ApiCaller caller = authenticate(request).orElseThrow(ApiRouter::unknown);
+        request.markAuthenticated();
+        boolean mustChange = caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
+        if (mustChange && access != AccessLevel.OWN) {
+            throw new ProblemException(
+                    new Problem.Forbidden(
+                            "password_change_required",
+                            "Expected the temporary password to be changed first. Use POST"
+                                    + " /v1/session:password."));
+        }
+        if (access == AccessLevel.ADMIN && !caller.isAdmin()) {
+            throw new ProblemException(
+                    new Problem.Forbidden(
+                            "viewer",
+                            "Expected the role admin, but "
+                                    + caller.actor().name()
+                                    + " has read-only access."));
+        }
+        return Optional.of(caller);
+    }
+
+    /** Falls back to a fresh view, because a new session may not have been replicated here yet. */
+    private Optional<ApiCaller> authenticate(ApiRequest request) {
+        Optional<ApiCaller> here = authenticator.caller(request, reader.local());
+        return here.isPresent() || !RequestAuthenticator.hasCredentials(request)
+                ? here
+                : reader.fresh().flatMap(fresh -> authenticator.caller(request, fresh));
+    }
+
+    private static ProblemException unknown() {
+        return new ProblemException(
+                new Problem.Unauthenticated(
+                        "Expected a valid token or session, but found none. Log in."));
+    }
+
+    /** A subscription's path holds its secret. */
+    private static String safe(String path) {
+        return path.startsWith("/sub/") ? "/sub/…" : path;
+    }
+}

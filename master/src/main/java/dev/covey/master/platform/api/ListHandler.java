@@ -1,0 +1,97 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.SseWriter;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
+public final class ListHandler {
+
+    private final CommandExecutor executor;
+    private final EventStreamSource streams;
+    private final RequestAuthenticator authenticator;
+
+    /** Creates the handler. */
+    public ListHandler(CommandExecutor executor, EventStreamSource streams, RequestAuthenticator authenticator) {
+        this.executor = executor;
+        this.streams = streams;
+        this.authenticator = authenticator;
+    }
+
+    /** A page of a list, or with {@code ?watch=true} a stream. */
+    public ApiResponse of(ApiCall call, Kind kind) {
+        if (call.request().target().flag("watch")) {
+            return watch(call, EnumSet.of(kind), false, false);
+        }
+        ReadResult result = executor.reading(call);
+        ListPage page = ListPage.of(result.resources().view(), kind, call.request().target());
+        ViewContext views = new ViewContext(result, executor.live());
+        List<Record> items = new ArrayList<>();
+        for (String id : ordered(kind, page.ids(), result.resources())) {
+            KindLookup.one(result.resources(), new Key(kind, id))
+                    .ifPresent(resource -> items.add(views.of(resource)));
+        }
+        return result.mark(
+                ApiResponse.json(
+                        new ResourceList<>(
+                                items, page.next(), result.resources().view().revision())));
+    }
+
+    /** Sorts this cluster before the others. */
+    private static List<String> ordered(Kind kind, List<String> ids, Resources resources) {
+        return kind != Kind.CLUSTER
+                ? ids
+                : ids.stream()
+                        .sorted(
+                                Comparator.comparing(
+                                        id ->
+                                                !(resources.require(Type.CLUSTER, id).spec()
+                                                        instanceof OwnClusterSpec)))
+                        .toList();
+    }
+
+    /** A stream of several kinds, with events named after them. */
+    public ApiResponse watch(ApiCall call, Set<Kind> kinds, boolean metrics, boolean prefixed) {
+        if (call.request().method() == RequestMethod.HEAD) {
+            return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
+        }
+        return streams.open(
+                new EventStreamSource.Options(
+                        kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
+    }
+
+    private static OptionalLong after(ApiCall call) {
+        String last = call.request().header("Last-Event-ID").orElse("");
+        if (last.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (!last.matches("[0-9]{1,18}")) {
+            throw HttpErrors.malformed(
+                    "malformed_header", "Expected header Last-Event-ID to be a revision.");
+        }
+        return OptionalLong.of(Long.parseLong(last));
+    }
+
+    /**
+     * Rechecks credentials, which may expire while a stream is open. Forwarded callers are not
+     * rechecked here.
+     */
+    private boolean stillKnown(ApiCall call) {
+        return call.caller().forwarded()
+                || authenticator.caller(call.request(), executor.reader().local()).isPresent();
+    }
+}

@@ -1,0 +1,20 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.store.StoreLeadership;
+import java.util.function.Supplier;
+
+/**
+ * What is known beside the store; only the active master knows all of it.
+ *
+ * @param metrics live figures of the nodes
+ * @param views builds the API view of any resource
+ * @param caDigest SHA-256 of this cluster's authority, by which others know it when they link it
+ */
+public record LiveState(
+        ClusterMetrics metrics,
+        QuorumMembership quorum,
+        StoreLeadership leadership,
+        ViewContext.Factory views,
+        Supplier<String> caDigest) {}

@@ -1,0 +1,51 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.model.ClusterStatus;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Decides for all API responses whether the cluster has quorum. A stored status cannot report lost
+ * quorum, because it cannot be written then.
+ *
+ * @param confirmed false if a majority was asked for this answer and did not confirm it
+ */
+public record QuorumState(QuorumView view, boolean confirmed) {
+
+    /** Whether a majority follows a leader. */
+    public boolean ok() {
+        return confirmed && view.leader().isPresent() && view.tolerance(_ -> "").quorate();
+    }
+
+    /** The leader's node id; empty without quorum, whatever this member still believes. */
+    public Optional<String> leader() {
+        return view.leader().filter(_ -> ok());
+    }
+
+    /** Returns the node ids of the voters that the leader cannot reach. */
+    public List<String> silentVoters() {
+        return view.voters().stream()
+                .filter(member -> !view.isReachable(member))
+                .map(QuorumMember::node)
+                .toList();
+    }
+
+    /** Corrects a stored status by what is known now; {@code names} maps node ids to names. */
+    public ClusterStatus correct(ClusterStatus stored, UnaryOperator<String> names) {
+        if (!ok()) {
+            return new ClusterStatus(
+                    ClusterStatus.State.UNAVAILABLE,
+                    "This master has no quorum, so it cannot accept changes.",
+                    List.of());
+        }
+        if (stored.state() != ClusterStatus.State.ACTIVE || silentVoters().isEmpty()) {
+            return stored;
+        }
+        String why =
+                "The vote of '%s' is missing.".formatted(names.apply(silentVoters().getFirst()));
+        return new ClusterStatus(ClusterStatus.State.DEGRADED, why, stored.warnings());
+    }
+}

@@ -1,0 +1,129 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gives API requests a view of the store with the consistency they ask for. Blocks for a bounded
+ * time. Thread-safe.
+ */
+public final class StoreReader {
+
+    private static final String MIN_REVISION_HEADER = "Covey-Least-Revision";
+    private static final String ALLOW_STALE = "Covey-Allow-Stale";
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
+    private final Store store;
+    private final ResourceCache cache;
+    private final Clock clock;
+    private final AtomicLong confirmed;
+    private final AtomicLong failed;
+
+    /**
+     * Creates a reader.
+     *
+     * @param cache the cache shared by all readers of this store
+     */
+    public StoreReader(Store store, ResourceCache cache, Clock clock) {
+        this.store = store;
+        this.cache = cache;
+        this.clock = clock;
+        this.confirmed = new AtomicLong(clock.nanos());
+        this.failed = new AtomicLong(clock.nanos() - AFTER_FAILURE.toNanos());
+    }
+
+    /** Returns this master's local view, which may be stale. */
+    public Resources local() {
+        return new Resources(store.view(), cache);
+    }
+
+    /** Returns an up-to-date view, or empty if no quorum confirms it in time. */
+    public Optional<Resources> fresh() {
+        if (clock.since(failed.get()).compareTo(AFTER_FAILURE) < 0) {
+            return Optional.empty();
+        }
+        Optional<Resources> fresh = confirm(MAX_WAIT);
+        if (fresh.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            failed.set(clock.nanos());
+        }
+        return fresh;
+    }
+
+    /** Returns a view confirmed by a quorum within the timeout, or else the local view. */
+    public ReadResult within(Duration wait) {
+        return store.leadership()
+                .leadershipState()
+                .leader()
+                .flatMap(_ -> confirm(wait))
+                .map(fresh -> new ReadResult(fresh, OptionalLong.empty()))
+                .orElseGet(() -> stale(local()));
+    }
+
+    private ReadResult stale(Resources resources) {
+        return new ReadResult(resources, OptionalLong.of(clock.since(confirmed.get()).toSeconds()));
+    }
+
+    private Optional<Resources> confirm(Duration wait) {
+        long begun = clock.nanos();
+        try {
+            StoreView view =
+                    store.confirmedView()
+                            .toCompletableFuture()
+                            .get(wait.toMillis(), TimeUnit.MILLISECONDS);
+            confirmed.accumulateAndGet(begun, Math::max);
+            return Optional.of(new Resources(view, cache));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the view to answer a request from, honoring its consistency headers. */
+    public ReadResult reading(ApiRequest request) {
+        OptionalLong least = request.number(MIN_REVISION_HEADER);
+        Optional<Resources> fresh = fresh();
+        if (fresh.isPresent()) {
+            least.ifPresent(revision -> checkKnown(revision, fresh.get()));
+            return new ReadResult(fresh.get(), OptionalLong.empty());
+        }
+        Resources stale = local();
+        boolean allowed = !request.header(ALLOW_STALE).orElse("true").equals("false");
+        if (!allowed || (least.isPresent() && least.getAsLong() > stale.view().revision())) {
+            throw new ProblemException(
+                    new Problem.Unavailable(
+                            "Expected an up-to-date read, but a majority of the masters is"
+                                    + " unreachable. Try again, or allow stale reads.",
+                            AFTER_FAILURE));
+        }
+        return stale(stale);
+    }
+
+    private static void checkKnown(long revision, Resources resources) {
+        if (revision > resources.view().revision()) {
+            throw HttpErrors.malformed(
+                    "revision_ahead",
+                    "Expected "
+                            + MIN_REVISION_HEADER
+                            + " to be at most "
+                            + resources.view().revision()
+                            + ", the latest revision.");
+        }
+    }
+}

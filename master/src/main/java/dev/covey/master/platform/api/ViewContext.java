@@ -1,0 +1,81 @@
+package dev.covey.master.platform.api;
+
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The store revision and live state from which one response builds its views. For one thread. */
+public final class ViewContext {
+    /** Builds the view of any resource. */
+    public interface Factory {
+        /** Returns the record that the API serializes. */
+        Record view(Resource<?, ?> resource, ViewContext context);
+    }
+
+    private final Resources resources;
+    private final LiveState live;
+    private final Supplier<QuorumState> quorumSource;
+    private @Nullable QuorumState quorum;
+    private @Nullable Set<Long> onlineUsers;
+
+    /** Creates a context for a revision that a quorum has confirmed. */
+    public ViewContext(Resources resources, LiveState live) {
+        this(resources, live, () -> new QuorumState(live.quorum().view(), true));
+    }
+
+    /** Creates a context for a read; an unconfirmed one shows no active master. */
+    public ViewContext(ReadResult result, LiveState live) {
+        this(
+                result.resources(),
+                live,
+                () -> new QuorumState(live.quorum().view(), result.confirmed()));
+    }
+
+    /** Creates a context that asks for the quorum's state at most once. */
+    public ViewContext(Resources resources, LiveState live, Supplier<QuorumState> quorumSource) {
+        this.resources = resources;
+        this.live = live;
+        this.quorumSource = quorumSource;
+    }
+
+    /** Returns the view of any resource. */
+    public Record of(Resource<?, ?> resource) {
+        return live.views().view(resource, this);
+    }
+
+    /** Returns the name of a resource; empty if the id is empty or unknown. */
+    public String name(Type<?, ?> type, String id) {
+        return id.isEmpty() ? "" : resources.get(type, id).map(Resource::name).orElse("");
+    }
+
+    public Resources resources() {
+        return resources;
+    }
+
+    public ClusterMetrics metrics() {
+        return live.metrics();
+    }
+
+    public String caDigest() {
+        return live.caDigest().get();
+    }
+
+    public QuorumState quorum() {
+        if (quorum == null) {
+            quorum = quorumSource.get();
+        }
+        return quorum;
+    }
+
+    /** Returns the numbers of the users who have a connection. */
+    public Set<Long> onlineUsers() {
+        if (onlineUsers == null) {
+            onlineUsers = metrics().online();
+        }
+        return onlineUsers;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.covey.master.platform.auth;
+
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.AccessRole;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.pki.x509.PeerName;
+import dev.covey.runtime.resource.Resources;
+import java.net.InetAddress;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+
+/**
+ * The headers with which a forwarding master identifies the original caller. They are trusted only
+ * together with the client certificate of a current master.
+ */
+public final class ForwardedHeaders {
+
+    /** Names the caller: {@code KIND:NAME;role=admin|viewer}, the name percent-encoded. */
+    public static final String ACTOR = "Covey-Actor";
+
+    /** Carries the client's address and marks the request as forwarded. */
+    public static final String PEER = "Covey-Forwarded-For";
+
+    /** The problem code for these headers without the current certificate of a master. */
+    public static final String NOT_A_MASTER = "not_a_master";
+
+    private ForwardedHeaders() {}
+
+    /** True if the request says that another master forwards it. */
+    public static boolean is(ApiRequest request) {
+        return request.header(PEER).isPresent() || request.header(ACTOR).isPresent();
+    }
+
+    /** The header for an actor. */
+    public static String header(CommandActor actor) {
+        return URLEncoder.encode(actor.name(), StandardCharsets.UTF_8)
+                + ";role="
+                + (actor.permission() == AccessRole.ADMIN ? "admin" : "viewer");
+    }
+
+    /** Returns the forwarded actor. Rejects the header without a master's certificate. */
+    static Optional<CommandActor> actor(ApiRequest request, Resources resources) {
+        Optional<String> header = request.header(ACTOR);
+        if (header.isEmpty()) {
+            return Optional.empty();
+        }
+        check(request, resources);
+        int end = header.get().lastIndexOf(";role=");
+        String role = end < 0 ? "" : header.get().substring(end + ";role=".length());
+        if (!role.equals("admin") && !role.equals("viewer")) {
+            throw HttpErrors.malformed("malformed_header", "Expected an actor with its role.");
+        }
+        String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
+        return Optional.of(
+                new CommandActor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
+    }
+
+    /** Returns the original client's address. */
+    public static InetAddress origin(ApiRequest request, Resources resources) {
+        Optional<String> header = request.header(PEER);
+        if (header.isEmpty()) {
+            return request.peer().address();
+        }
+        check(request, resources);
+        try {
+            return InetAddress.ofLiteral(header.get());
+        } catch (IllegalArgumentException e) {
+            throw HttpErrors.malformed("malformed_header", "Expected an address in " + PEER + ".");
+        }
+    }
+
+    private static void check(ApiRequest request, Resources resources) {
+        boolean master =
+                request.peer().chain().stream()
+                        .findFirst()
+                        .filter(leaf -> isMaster(leaf, resources))
+                        .isPresent();
+        if (!master) {
+            throw new ProblemException(
+                    new Problem.Forbidden(
+                            NOT_A_MASTER,
+                            "Expected a master's client certificate with this header."));
+        }
+    }
+
+    private static boolean isMaster(X509Certificate leaf, Resources resources) {
+        return node(leaf, resources).filter(node -> node.spec().master()).isPresent();
+    }
+
+    /** Returns the current member whose client certificate is on the connection. */
+    public static Optional<Resource<NodeSpec, NodeStatus>> node(
+            ApiRequest request, Resources resources) {
+        return request.peer().chain().stream().findFirst().flatMap(leaf -> node(leaf, resources));
+    }
+
+    /** The chain itself was verified in the handshake. */
+    private static Optional<Resource<NodeSpec, NodeStatus>> node(
+            X509Certificate leaf, Resources resources) {
+        String pin = X509Fingerprint.ofKey(leaf.getPublicKey());
+        return PeerName.of(leaf)
+                .filter(name -> name.kind() == PeerName.Kind.NODE)
+                .flatMap(name -> resources.get(Type.NODE, name.id()))
+                .filter(node -> KeyChange.fits(resources.view(), node, pin));
+    }
+}

@@ -1,0 +1,58 @@
+package dev.covey.master.platform.auth;
+
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.AccessRole;
+import dev.covey.model.json.EnumNames;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The headers with which a token holder acts on behalf of a user, as a linked console does for all
+ * its users. They can only reduce permissions, and the token's name stays in the audit log.
+ */
+public final class OnBehalfHeaders {
+
+    /** Header that lowers the role to {@code viewer}; {@code admin} has no effect. */
+    public static final String ROLE = "Covey-Role";
+
+    /** The header that names someone for the audit list, percent-encoded. */
+    public static final String WHO = "Covey-For";
+
+    private static final int LONGEST = 60;
+
+    private OnBehalfHeaders() {}
+
+    /** Returns the header value for a name, truncated to the maximum length. */
+    public static String header(String name) {
+        return URLEncoder.encode(
+                name.substring(0, Math.min(name.length(), LONGEST)), StandardCharsets.UTF_8);
+    }
+
+    static CommandActor of(ApiRequest request, CommandActor actor) {
+        boolean less =
+                request.header(ROLE)
+                        .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
+                        .filter(role -> role == AccessRole.VIEWER)
+                        .isPresent();
+        String name =
+                request.header(WHO)
+                        .map(who -> actor.name() + " for " + decoded(who))
+                        .orElse(actor.name());
+        return new CommandActor(name, less ? AccessRole.VIEWER : actor.permission());
+    }
+
+    private static String decoded(String who) {
+        try {
+            String name = URLDecoder.decode(who, StandardCharsets.UTF_8);
+            FieldChecks.text(WHO, name, 1, LONGEST);
+            return name;
+        } catch (IllegalArgumentException e) {
+            throw HttpErrors.malformed(
+                    "malformed_header", "Expected " + WHO + " to be percent-encoded.");
+        }
+    }
+}

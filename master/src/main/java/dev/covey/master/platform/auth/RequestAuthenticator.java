@@ -1,0 +1,121 @@
+package dev.covey.master.platform.auth;
+
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.SessionSpec;
+import dev.covey.model.Type;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.resource.Resources;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the caller of an API request by token, session cookie or forwarding headers.
+ * Thread-safe.
+ */
+public final class RequestAuthenticator {
+
+    private static final String BEARER = "Bearer ";
+
+    private final InstantSource time;
+    private final @Nullable LocalRoot root;
+
+    /**
+     * Creates an authenticator that checks expiry by cluster time.
+     *
+     * @param root authenticates root on this machine; null to disable
+     */
+    public RequestAuthenticator(InstantSource time, @Nullable LocalRoot root) {
+        this.time = time;
+        this.root = root;
+    }
+
+    /**
+     * Returns the caller, or empty if the credentials are not valid in this view. Rejects a write
+     * that has a cookie but no CSRF token.
+     */
+    public Optional<ApiCaller> caller(ApiRequest request, Resources resources) {
+        Optional<CommandActor> forwarded = ForwardedHeaders.actor(request, resources);
+        if (forwarded.isPresent()) {
+            return forwarded.map(actor -> new ApiCaller(actor, Optional.empty(), true));
+        }
+        Optional<String> authorization = request.header("Authorization");
+        return authorization.isPresent()
+                ? bearer(request, authorization.get(), resources)
+                : session(request, resources);
+    }
+
+    /** Returns whether the request carries credentials, valid or not. */
+    public static boolean hasCredentials(ApiRequest request) {
+        return request.header("Authorization").isPresent() || SessionCookies.value(request).isPresent();
+    }
+
+    private Optional<ApiCaller> bearer(ApiRequest request, String header, Resources resources) {
+        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            return Optional.empty();
+        }
+        String token = header.substring(BEARER.length()).strip();
+        Optional<CommandActor> local = root == null ? Optional.empty() : root.recognise(request, token);
+        return local.or(() -> token(token, resources))
+                .map(actor -> new ApiCaller(OnBehalfHeaders.of(request, actor), Optional.empty(), false));
+    }
+
+    private Optional<CommandActor> token(String token, Resources resources) {
+        if (!BearerTokens.isApi(token)) {
+            return Optional.empty();
+        }
+        String hash = BearerTokens.hash(token);
+        return SecretIndex.TOKEN
+                .id(resources.view(), hash)
+                .flatMap(id -> resources.get(Type.TOKEN, id))
+                .filter(t -> Sha256Digests.constantTimeEquals(t.spec().tokenHash(), hash))
+                .filter(t -> t.spec().expiresAt().map(this::isAhead).orElse(true))
+                .map(t -> new CommandActor("token:" + t.name(), t.spec().role()));
+    }
+
+    private Optional<ApiCaller> session(ApiRequest request, Resources resources) {
+        Optional<String> cookie = SessionCookies.value(request);
+        if (cookie.isEmpty()) {
+            return Optional.empty();
+        }
+        String id = SessionCookies.sessionId(cookie.get());
+        return resources
+                .get(Type.SESSION, id)
+                .filter(s -> isAhead(s.spec().expiresAt()))
+                .flatMap(s -> admin(s, resources))
+                .map(admin -> caller(request, id, admin, cookie.get()));
+    }
+
+    private static Optional<Resource<AdminSpec, NoStatus>> admin(
+            Resource<SessionSpec, NoStatus> session, Resources resources) {
+        return resources.get(Type.ADMIN, session.spec().admin());
+    }
+
+    private static ApiCaller caller(
+            ApiRequest request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
+        String repeated = request.header(SessionCookies.CSRF_HEADER).orElse("");
+        if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
+            throw new ProblemException(
+                    new Problem.Forbidden(
+                            "csrf",
+                            "Expected the session's CSRF token in the header "
+                                    + SessionCookies.CSRF_HEADER
+                                    + ". Read it from /v1/session."));
+        }
+        return new ApiCaller(
+                new CommandActor("admin:" + admin.name(), admin.spec().role()),
+                Optional.of(new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
+                false);
+    }
+
+    private boolean isAhead(java.time.Instant at) {
+        return at.isAfter(time.instant());
+    }
+}

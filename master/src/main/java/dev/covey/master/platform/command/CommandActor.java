@@ -1,0 +1,17 @@
+package dev.covey.master.platform.command;
+
+import dev.covey.model.FieldChecks;
+import dev.covey.model.AccessRole;
+
+/**
+ * The identity and role under which a command runs and is audited.
+ *
+ * @param name such as {@code admin:anna}, {@code token:ci} or {@code root@NODE}; at most 128
+ *     characters
+ */
+public record CommandActor(String name, AccessRole permission) {
+
+    public CommandActor {
+        FieldChecks.text("actor", name, 1, 128);
+    }
+}

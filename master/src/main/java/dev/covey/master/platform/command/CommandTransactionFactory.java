@@ -1,0 +1,72 @@
+package dev.covey.master.platform.command;
+
+import dev.covey.model.AuditSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Creates the context in which a command is planned and turns its plan into a transaction. */
+record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCache cache) {
+
+    private static final String NAMES = "n/";
+    private static final int MAX_DETAIL = 500;
+
+    CommandContext newContext(StoreView view, CommandActor actor) {
+        return new CommandContext(new Resources(view, cache), time.instant(), ids, actor);
+    }
+
+    /** Rejects names that are taken. The store detects all other conflicts. */
+    static void checkNames(StoreView view, TransactionBuilder builder) {
+        for (CommitCondition condition : builder.conditions()) {
+            if (condition instanceof CommitCondition.RowAt(String key, long at)
+                    && at == 0
+                    && key.startsWith(NAMES)
+                    && view.get(key).isPresent()) {
+                String[] parts = key.substring(NAMES.length()).split("/", 2);
+                throw new ProblemException(new Problem.AlreadyExists(kind(parts[0]), parts[1]));
+            }
+        }
+    }
+
+    private static Kind kind(String word) {
+        return Arrays.stream(Kind.values())
+                .filter(k -> k.word().equals(word))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Builds the transaction, adding the audit entry and the cluster time. */
+    StoreTransaction transaction(CommandContext context, Command command, CommandPlan plan) {
+        TransactionBuilder builder = plan.builder();
+        String actor = context.actor().name();
+        builder.audit(
+                TimeOrderedIds.id(context.now(), ids),
+                context.now(),
+                new AuditSpec(
+                        actor,
+                        command.action(),
+                        plan.subject().toString(),
+                        cut(plan.detail())));
+        List<RowMutation> changes = new ArrayList<>(builder.changes());
+        changes.add(ClusterTime.row(context.now()));
+        return StoreTransaction.of(builder.conditions(), changes, actor, command.action());
+    }
+
+    private static String cut(String detail) {
+        return detail.length() <= MAX_DETAIL ? detail : detail.substring(0, MAX_DETAIL);
+    }
+}

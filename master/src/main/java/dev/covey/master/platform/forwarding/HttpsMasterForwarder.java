@@ -1,0 +1,264 @@
+package dev.covey.master.platform.forwarding;
+
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.SseWriter;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.runtime.store.StoreLeadership;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Forwards a standby's API requests to the active master over HTTPS, with this master's client
+ * certificate. Thread-safe.
+ */
+public final class HttpsMasterForwarder implements ActiveMasterForwarder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpsMasterForwarder.class);
+
+    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration FIRST_BYTE = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** Grace period: after an orderly handover the old master still answers pending requests. */
+    private static final int POLLS_AFTER_REPLACEMENT = 5;
+
+    private static final int CHUNK = 16 * 1024;
+
+    private static final List<String> PASSED_ON =
+            List.of(
+                    "Accept",
+                    "Content-Type",
+                    "Cookie",
+                    "If-Match",
+                    "Last-Event-ID",
+                    "Covey-Least-Revision",
+                    "Covey-Allow-Stale");
+
+    private static final List<String> HANDED_BACK =
+            List.of(
+                    "Content-Type",
+                    "ETag",
+                    "Location",
+                    "Retry-After",
+                    "Set-Cookie",
+                    "WWW-Authenticate",
+                    "Request-Id",
+                    "Covey-Revision",
+                    "Covey-Stale-Seconds");
+
+    private final StoreReader reader;
+    private final StoreLeadership leadership;
+    private final String self;
+    private final AddressSelector selector;
+    private final Supplier<HttpClient> newClient;
+    private volatile HttpClient client;
+
+    /** Selects the link on which to dial a master that has several. */
+    @FunctionalInterface
+    public interface AddressSelector {
+        /** Where to dial a master whose API has this address. */
+        HostPort to(String master, HostPort own);
+    }
+
+    /**
+     * Creates a forwarder.
+     *
+     * @param self this master's node id
+     * @param selector selects the links to other masters
+     * @param tls presents this node's certificate and trusts the cluster's servers
+     * @param executor runs the HTTP client's tasks
+     */
+    public HttpsMasterForwarder(
+            StoreReader reader,
+            StoreLeadership leadership,
+            String self,
+            AddressSelector selector,
+            SSLContext tls,
+            Executor executor) {
+        this.reader = reader;
+        this.leadership = leadership;
+        this.self = self;
+        this.selector = selector;
+        this.newClient =
+                () ->
+                        HttpClient.newBuilder()
+                                .sslContext(tls)
+                                .sslParameters(TlsContexts.clusterClient())
+                                .version(HttpClient.Version.HTTP_1_1)
+                                .connectTimeout(CONNECT)
+                                .executor(executor)
+                                .build();
+        this.client = newClient.get();
+    }
+
+    @Override
+    public Optional<ApiResponse> forward(ApiCall call) {
+        Optional<HostPort> active = active();
+        if (active.isEmpty()) {
+            LOG.debug("no active master is known: {}", leadership.leadershipState());
+            return Optional.empty();
+        }
+        try {
+            HttpRequest request = request(call, active.get());
+            ApiResponse response = send(request);
+            if (refusesOurCertificate(response)) {
+                // Pooled connections still show the key that this node had before a rotation.
+                client = newClient.get();
+                response = send(request);
+            }
+            return Optional.of(response);
+        } catch (ConnectException
+                | HttpConnectTimeoutException
+                | SSLHandshakeException
+                | UnknownHostException e) {
+            LOG.debug("the active master at {} is unreachable: {}", active.get(), e.toString());
+            return Optional.empty(); // nothing was sent
+        } catch (IOException e) {
+            return lost(call);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return lost(call);
+        }
+    }
+
+    /** Gives up on a master that was replaced meanwhile: it may be frozen or cut off. */
+    private ApiResponse send(HttpRequest request) throws IOException, InterruptedException {
+        Optional<String> asked = leadership.leadershipState().leader();
+        var response = client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        try {
+            for (int late = 0; late < POLLS_AFTER_REPLACEMENT; ) {
+                try {
+                    return answer(response.get(POLL.toMillis(), TimeUnit.MILLISECONDS));
+                } catch (TimeoutException e) {
+                    Optional<String> active = leadership.leadershipState().leader();
+                    late += active.isPresent() && !active.equals(asked) ? 1 : 0;
+                }
+            }
+            throw new IOException("another master has become active");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        } finally {
+            if (!response.isDone()) {
+                response.cancel(true);
+            }
+        }
+    }
+
+    private static boolean refusesOurCertificate(ApiResponse response) {
+        return response.status() == 403
+                && response.content() instanceof ApiResponse.Content.Bytes(byte[] problem)
+                && Json.readTree(problem).path("code").asString("").equals(ForwardedHeaders.NOT_A_MASTER);
+    }
+
+    /** A read that was lost is as if it had not been sent; a write may have been done. */
+    private static Optional<ApiResponse> lost(ApiCall call) {
+        if (call.request().method().safe()) {
+            return Optional.empty();
+        }
+        throw new ProblemException(new Problem.Unknown(call.requestId()));
+    }
+
+    private Optional<HostPort> active() {
+        return leadership
+                .leadershipState()
+                .leader()
+                .filter(leader -> !leader.equals(self))
+                .flatMap(leader -> reader.local().get(Type.NODE, leader))
+                .map(node -> selector.to(node.id(), address(node.spec())));
+    }
+
+    private static HostPort address(NodeSpec node) {
+        return new HostPort(node.address(), node.ports().https());
+    }
+
+    private static HttpRequest request(ApiCall call, HostPort to) throws UnknownHostException {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri(call, to))
+                        .timeout(FIRST_BYTE)
+                        .method(
+                                call.request().method().name(),
+                                HttpRequest.BodyPublishers.ofByteArray(call.request().body()));
+        for (String name : PASSED_ON) {
+            call.request().header(name).ifPresent(value -> request.header(name, value));
+        }
+        request.header(ApiCall.REQUEST_ID, call.requestId());
+        request.header(ForwardedHeaders.PEER, call.request().peer().address().getHostAddress());
+        call.authenticatedCaller()
+                .ifPresent(
+                        caller ->
+                                request.header(ForwardedHeaders.ACTOR, ForwardedHeaders.header(caller.actor())));
+        return request.build();
+    }
+
+    /** Uses the IP address, because a host name would override the cluster's SNI name. */
+    private static URI uri(ApiCall call, HostPort to) throws UnknownHostException {
+        InetAddress address = InetAddress.getByName(to.host());
+        String host = new HostPort(address.getHostAddress(), to.port()).toString();
+        String query = call.request().target().rawQuery();
+        return URI.create(
+                "https://"
+                        + host
+                        + call.request().target().path()
+                        + (query.isEmpty() ? "" : "?" + query));
+    }
+
+    private static ApiResponse answer(HttpResponse<InputStream> answer) throws IOException {
+        Optional<String> type = answer.headers().firstValue("Content-Type");
+        ApiResponse response =
+                type.filter(t -> t.startsWith(SseWriter.TYPE)).isPresent()
+                        ? ApiResponse.stream(SseWriter.TYPE, out -> copy(answer.body(), out))
+                        : ApiResponse.of(answer.statusCode(), type.orElse(""), whole(answer.body()));
+        for (String name : HANDED_BACK) {
+            Optional<String> value = answer.headers().firstValue(name);
+            response = value.isPresent() ? response.with(name, value.get()) : response;
+        }
+        return response;
+    }
+
+    private static byte[] whole(InputStream in) throws IOException {
+        try (in) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static void copy(InputStream in, OutputStream out) throws IOException {
+        try (in) {
+            byte[] chunk = new byte[CHUNK];
+            for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
+                out.write(chunk, 0, n);
+                out.flush();
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.covey.master.platform.http;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.EnumNames;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Reads an untrusted JSON object into a request record. Unlike Jackson's binding, it coerces
+ * nothing, never quotes a string that may be secret, and names the field in each refusal. A
+ * component is required unless it is an {@code Optional} or a {@code Map}. Thread-safe.
+ */
+public final class RequestBinder {
+    private RequestBinder() {}
+
+    /** Reads the record and refuses unknown fields. */
+    public static <R extends Record> R read(ObjectNode body, Class<R> type) {
+        return bindAll(new RequestFields(body), type);
+    }
+
+    /** Reads the record from a body whose other fields the caller checks. */
+    public static <R extends Record> R readPart(ObjectNode body, Class<R> type) {
+        return bind(new RequestFields(body), type);
+    }
+
+    private static <R> R bindAll(RequestFields fields, Class<R> type) {
+        R request = bind(fields, type);
+        fields.rejectUnknown();
+        return request;
+    }
+
+    private static <R> R bind(RequestFields fields, Class<R> type) {
+        RecordComponent[] components = type.getRecordComponents();
+        try {
+            Constructor<R> constructor =
+                    type.getDeclaredConstructor(
+                            Stream.of(components)
+                                    .map(RecordComponent::getType)
+                                    .toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return constructor.newInstance(
+                    Stream.of(components).map(each -> argument(fields, each)).toArray());
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof ProblemException refusal
+                    ? refusal
+                    : new IllegalStateException(e);
+        }
+    }
+
+    private static Object argument(RequestFields fields, RecordComponent component) {
+        JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
+        String name = renamed == null ? component.getName() : renamed.value();
+        IntRange range = component.getAnnotation(IntRange.class);
+        if (component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+            return bind(fields, component.getType());
+        }
+        if (component.getType() == Map.class) {
+            return fields.changes(name);
+        }
+        boolean optional = component.getType() == Optional.class;
+        Optional<?> value =
+                range != null
+                        ? fields.number(name, range.min(), range.max())
+                        : value(
+                                fields,
+                                name,
+                                optional
+                                        ? element(component.getGenericType())
+                                        : component.getGenericType());
+        return optional ? value : value.orElseThrow(() -> fields.missing(name));
+    }
+
+    @SuppressWarnings("unchecked") // The enum's type is known only at run time.
+    private static Optional<?> value(RequestFields fields, String name, Type type) {
+        if (!(type instanceof Class<?> raw)) {
+            Class<?> item = (Class<?>) element(type);
+            return item == String.class
+                    ? fields.texts(name)
+                    : fields.list(name)
+                            .map(all -> all.stream().map(each -> bindAll(each, item)).toList());
+        }
+        if (raw.isEnum()) {
+            return fields.optionalText(name)
+                    .<Object>map(word -> EnumNames.parse(name, word, raw.asSubclass(Enum.class)));
+        }
+        return switch (raw.getSimpleName()) {
+            case "String" -> fields.optionalText(name);
+            case "boolean", "Boolean" -> fields.flag(name);
+            case "int", "Integer" -> fields.number(name, 0, Integer.MAX_VALUE);
+            case "long", "Long" -> fields.number(name);
+            case "double", "Double" -> fields.decimal(name);
+            case "Instant" -> fields.instant(name);
+            default -> fields.fields(name).map(each -> bindAll(each, raw));
+        };
+    }
+
+    private static Type element(Type container) {
+        return ((ParameterizedType) container).getActualTypeArguments()[0];
+    }
+}

@@ -1,0 +1,133 @@
+package dev.covey.master.platform.http;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The target of an HTTP request: decoded path segments and query parameters (RFC 3986). Ambiguous
+ * input is rejected: dot segments, empty segments, encoded control characters, duplicate
+ * parameters.
+ *
+ * @param path the raw path, without the query
+ * @param rawQuery the raw query, without the question mark; empty for none
+ * @param segments the decoded path segments; empty for the root
+ * @param query the decoded parameters
+ */
+public record RequestTarget(
+        String path, String rawQuery, List<String> segments, Map<String, String> query) {
+
+    private static final int MAX_LENGTH = 4096;
+    private static final int MAX_PARAMETERS = 32;
+
+    /** Copies the collections. */
+    public RequestTarget {
+        segments = List.copyOf(segments);
+        query = Map.copyOf(query);
+    }
+
+    /** Reads the raw path and the raw query (without question mark, empty for none). */
+    public static RequestTarget parse(String path, String query) {
+        if (path.length() + query.length() > MAX_LENGTH) {
+            throw bad("Expected a path of at most " + MAX_LENGTH + " characters.");
+        }
+        if (!path.startsWith("/")) {
+            throw bad("Expected the path to start with '/'.");
+        }
+        return new RequestTarget(path, query, segments(path), parameters(query));
+    }
+
+    /** The value of a query parameter, if it was sent. */
+    public Optional<String> parameter(String name) {
+        return Optional.ofNullable(query.get(name));
+    }
+
+    /**
+     * Returns whether a query parameter is {@code true}. Rejects values other than true and false.
+     */
+    public boolean flag(String name) {
+        String value = query.getOrDefault(name, "false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw bad("Expected the parameter '" + name + "' to be true or false.");
+        }
+        return value.equals("true");
+    }
+
+    private static List<String> segments(String path) {
+        String inner = path.substring(1);
+        if (inner.isEmpty()) {
+            return List.of();
+        }
+        List<String> segments = new ArrayList<>();
+        for (String raw : inner.split("/", -1)) {
+            String segment = decode(raw, false);
+            if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
+                throw HttpErrors.noSuchPath();
+            }
+            segments.add(segment);
+        }
+        return segments;
+    }
+
+    private static Map<String, String> parameters(String query) {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        if (query.isEmpty()) {
+            return parameters;
+        }
+        for (String pair : query.split("&", -1)) {
+            int equals = pair.indexOf('=');
+            String name = decode(equals < 0 ? pair : pair.substring(0, equals), true);
+            String value = equals < 0 ? "true" : decode(pair.substring(equals + 1), true);
+            if (parameters.put(name, value) != null || parameters.size() > MAX_PARAMETERS) {
+                throw bad("Expected at most 32 query parameters, without duplicates.");
+            }
+        }
+        return parameters;
+    }
+
+    /** Percent-decoding into well-formed UTF-8 without control characters. */
+    private static String decode(String raw, boolean plusIsBlank) {
+        ByteBuffer bytes = ByteBuffer.allocate(raw.length());
+        for (int i = 0; i < raw.length(); i++) {
+            char c = raw.charAt(i);
+            if (c == '%') {
+                bytes.put((byte) (digit(raw, i + 1) << 4 | digit(raw, i + 2)));
+                i += 2;
+            } else if (c > ' ' && c < 0x7f) {
+                bytes.put((byte) (c == '+' && plusIsBlank ? ' ' : c));
+            } else {
+                throw bad("Expected the path to be percent-encoded UTF-8.");
+            }
+        }
+        return text(bytes.flip());
+    }
+
+    private static String text(ByteBuffer bytes) {
+        try {
+            String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+            if (text.chars().anyMatch(Character::isISOControl)) {
+                throw bad("Expected a path without control characters.");
+            }
+            return text;
+        } catch (CharacterCodingException e) {
+            throw bad("Expected the path to be percent-encoded UTF-8.");
+        }
+    }
+
+    private static int digit(String raw, int at) {
+        int digit = at < raw.length() ? Character.digit(raw.charAt(at), 16) : -1;
+        if (digit < 0) {
+            throw bad("Expected two hexadecimal digits after '%'.");
+        }
+        return digit;
+    }
+
+    private static RuntimeException bad(String message) {
+        return HttpErrors.malformed("malformed_path", message);
+    }
+}

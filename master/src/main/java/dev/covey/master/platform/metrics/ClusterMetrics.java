@@ -1,0 +1,84 @@
+package dev.covey.master.platform.metrics;
+
+import dev.covey.master.platform.metrics.NodeMetrics.Beat;
+import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the live metrics of all nodes in memory. Safe for use by many threads. */
+public final class ClusterMetrics {
+    private record Known(Beat beat, MetricsHistory history) {}
+
+    private final Map<String, Known> nodes = new TreeMap<>();
+    private final Map<String, InboundMetrics> inbounds = new HashMap<>();
+    private @Nullable Set<Long> online;
+
+    /** Records a heartbeat. */
+    public synchronized void update(Beat beat) {
+        NodeMetrics figures = beat.figures();
+        Known before = nodes.get(figures.node());
+        MetricsHistory history = before == null ? new MetricsHistory() : before.history();
+        history.add(figures);
+        forgetInbounds(before);
+        figures.inbounds().forEach(i -> inbounds.put(i.id(), i));
+        nodes.put(figures.node(), new Known(beat, history));
+        online = null;
+    }
+
+    /** Drops the metrics of a lost or removed node. */
+    public synchronized void remove(String node) {
+        forgetInbounds(nodes.remove(node));
+        online = null;
+    }
+
+    /** Drops all metrics after a leadership change. */
+    public synchronized void clear() {
+        nodes.clear();
+        inbounds.clear();
+        online = null;
+    }
+
+    private void forgetInbounds(@Nullable Known known) {
+        if (known != null) {
+            known.beat().figures().inbounds().forEach(i -> inbounds.remove(i.id()));
+        }
+    }
+
+    /** Returns the latest metrics of a connected node. */
+    public synchronized Optional<NodeMetrics> latest(String node) {
+        return Optional.ofNullable(nodes.get(node)).map(k -> k.beat().figures());
+    }
+
+    /** Returns the latest metrics of all connected nodes, ordered by id. */
+    public synchronized List<NodeMetrics> latest() {
+        return nodes.values().stream().map(k -> k.beat().figures()).toList();
+    }
+
+    /** At most the last ten minutes of a node, oldest first, five seconds apart. */
+    public synchronized List<NodeMetrics> history(String node) {
+        return Optional.ofNullable(nodes.get(node))
+                .map(k -> k.history().points())
+                .orElse(List.of());
+    }
+
+    /** Numbers of the users seen anywhere within the last minute. */
+    public synchronized Set<Long> online() {
+        if (online == null) {
+            Set<Long> all = new HashSet<>();
+            nodes.values().forEach(k -> all.addAll(k.beat().users()));
+            online = Set.copyOf(all);
+        }
+        return online;
+    }
+
+    /** Returns the latest metrics of an inbound. */
+    public synchronized Optional<InboundMetrics> inbound(String id) {
+        return Optional.ofNullable(inbounds.get(id));
+    }
+}

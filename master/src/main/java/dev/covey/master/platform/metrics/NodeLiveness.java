@@ -1,0 +1,22 @@
+package dev.covey.master.platform.metrics;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Tells controllers when each node last sent a heartbeat. Never in the store. Safe for use by many
+ * threads.
+ */
+public interface NodeLiveness {
+    /** Returns when this leader term began, in monotonic nanoseconds. */
+    long since();
+
+    /** Returns when a node was last heard from in this leader term. */
+    Optional<Long> lastHeard(String node);
+
+    /** Returns when a node last proved that it also receives this master's messages. */
+    Optional<Long> lastTwoWayContact(String node);
+
+    /** How far a node's wall clock was ahead of cluster time when it was last heard from. */
+    Optional<Duration> clockOffset(String node);
+}

@@ -1,0 +1,113 @@
+package dev.covey.master.platform.metrics;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One sample of a node's metrics.
+ *
+ * @param cpu share of all cores, 0-1
+ * @param online users seen within the last minute
+ * @param at cluster time
+ * @param clockAheadMillis how far its wall clock was ahead of cluster time; absent while that is
+ *     not settled
+ */
+public record NodeMetrics(
+        String node,
+        double cpu,
+        long memoryUsedBytes,
+        long memoryTotalBytes,
+        long rxBytesPerSecond,
+        long txBytesPerSecond,
+        long diskUsedBytes,
+        long diskTotalBytes,
+        int online,
+        Instant at,
+        Optional<Long> clockAheadMillis,
+        List<InboundMetrics> inbounds,
+        List<LinkMetrics> links,
+        List<InstanceMetrics> instances,
+        List<MemberMetrics> members) {
+    /** Copies the lists. */
+    public NodeMetrics {
+        inbounds = List.copyOf(inbounds);
+        // Masters running the previous version omit these fields.
+        links = links == null ? List.of() : List.copyOf(links);
+        instances = instances == null ? List.of() : List.copyOf(instances);
+        members = members == null ? List.of() : List.copyOf(members);
+    }
+
+    /** Returns this node's load balancer metrics for an instance, if reported. */
+    public Optional<MemberMetrics> member(String instance) {
+        return members.stream().filter(m -> m.instance().equals(instance)).findFirst();
+    }
+
+    /** Returns the metrics of an instance on this node, if reported. */
+    public Optional<InstanceMetrics> instance(String id) {
+        return instances.stream().filter(i -> i.id().equals(id)).findFirst();
+    }
+
+    /**
+     * An instance on the node.
+     *
+     * @param cpu share of its flavor's processors, 0-1
+     */
+    public record InstanceMetrics(
+            String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {
+        /** A master of the previous version reports no contention. */
+        public InstanceMetrics {
+            contention = contention == null ? new ContentionFigures(cpu, 0, 0) : contention;
+        }
+    }
+
+    /**
+     * How much an instance's work has to wait.
+     *
+     * @param cpuDemand the share of its flavor's processors that it would use without throttling,
+     *     pressure and steal time, 0-1
+     * @param cpuStalled share of the time in which it waited for a CPU, 0-1
+     * @param queuedRequests connections that it has not accepted yet
+     */
+    public record ContentionFigures(double cpuDemand, double cpuStalled, int queuedRequests) {}
+
+    /**
+     * The traffic that this node's load balancers forward to an instance.
+     *
+     * @param requestsPerSecond for TCP, new connections per second
+     * @param connections open connections
+     */
+    public record MemberMetrics(String instance, double requestsPerSecond, int connections) {}
+
+    /**
+     * One inbound of the node.
+     *
+     * @param online users seen within the last minute
+     */
+    public record InboundMetrics(String id, int online, long bytesPerSecond) {}
+
+    /**
+     * The health of one link to a multi-link master, as this node sees it.
+     *
+     * @param master its node id
+     * @param carries whether the link is in use
+     * @param roundTripMicros 0 if it never responded
+     * @param late fraction of probes that were late or lost, 0-1
+     */
+    public record LinkMetrics(
+            String master,
+            String address,
+            boolean answers,
+            boolean carries,
+            long roundTripMicros,
+            double late) {}
+
+    /** The metrics and online users in one heartbeat. */
+    public record Beat(NodeMetrics figures, Set<Long> users) {
+        /** Copies the set. */
+        public Beat {
+            users = Set.copyOf(users);
+        }
+    }
+}

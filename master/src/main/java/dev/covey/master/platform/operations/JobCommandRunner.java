@@ -1,0 +1,42 @@
+package dev.covey.master.platform.operations;
+
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.model.AccessRole;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Runs commands for a job, on behalf of whoever started the operation. */
+public record JobCommandRunner(CommandRunner commands) {
+
+    private static final long ANSWERED_SECONDS = 30;
+
+    /**
+     * Runs a command at most once per attempt. Blocks.
+     *
+     * @param step idempotency key, unique within the attempt
+     */
+    public void run(JobContext context, String step, Command command) throws InterruptedException {
+        String id = "%s %d %s".formatted(context.operation(), context.spec().attempt(), step);
+        CommandActor actor = new CommandActor(context.spec().actor(), AccessRole.ADMIN);
+        IdempotencyKey key = new IdempotencyKey(id, id.getBytes(StandardCharsets.UTF_8));
+        try {
+            Object _ =
+                    commands.run(actor, key, command)
+                            .toCompletableFuture()
+                            .get(ANSWERED_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ProblemException problem
+                    ? problem
+                    : new IllegalStateException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new ProblemException(new Problem.Unknown("a step of the operation"));
+        }
+    }
+}

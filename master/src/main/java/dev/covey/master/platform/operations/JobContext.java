@@ -1,0 +1,74 @@
+package dev.covey.master.platform.operations;
+
+import dev.covey.model.OperationSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Store;
+
+/** Lets a running job read the store and report its progress. For the job's thread. */
+public final class JobContext {
+    private final String operation;
+    private final OperationSpec spec;
+    private final EffectScope scope;
+    private final Store store;
+    private String stage = "";
+
+    JobContext(OperationEffect effect, EffectScope scope, Store store) {
+        this.operation = effect.operation();
+        this.spec = effect.spec();
+        this.scope = scope;
+        this.store = store;
+    }
+
+    /** The id of the operation. */
+    public String operation() {
+        return operation;
+    }
+
+    /** Returns the operation's spec. */
+    public OperationSpec spec() {
+        return spec;
+    }
+
+    /** Returns the effect scope, which stops with the leader term. */
+    public EffectScope scope() {
+        return scope;
+    }
+
+    /** Returns the current resources in the store. */
+    public Resources resources() {
+        return new Resources(store.view());
+    }
+
+    /** Starts a stage and marks the previous one as succeeded. Throws if the job was cancelled. */
+    public void stage(String name) throws InterruptedException {
+        stage = name;
+        step();
+        scope.reportProgress(name, "");
+    }
+
+    /** Adds a line without secrets to the log. */
+    public void log(String line) {
+        scope.reportProgress(stage, line);
+    }
+
+    /**
+     * Throws if the job was cancelled or this master lost leadership. Call before each externally
+     * visible step.
+     */
+    public void step() throws InterruptedException {
+        boolean cancelled =
+                resources()
+                        .get(Type.OPERATION, operation)
+                        .map(o -> o.spec().cancelled() || o.spec().attempt() != spec.attempt())
+                        .orElse(true);
+        if (cancelled) {
+            throw new ProblemException(
+                    new Problem.Conflict("cancelled", "The operation was cancelled."));
+        }
+        scope.confirmNow();
+    }
+}

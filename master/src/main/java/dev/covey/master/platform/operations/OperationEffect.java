@@ -1,0 +1,27 @@
+package dev.covey.master.platform.operations;
+
+import dev.covey.model.OperationSpec;
+import dev.covey.runtime.control.Effect;
+
+/**
+ * The effect that runs one attempt of a long-running operation.
+ *
+ * @param operation the operation's id
+ */
+public record OperationEffect(String operation, OperationSpec spec) implements Effect {
+    public static final String PREFIX = "e/operation/";
+
+    @Override
+    public String id() {
+        return "operation " + operation + " " + spec.attempt();
+    }
+
+    @Override
+    public String row() {
+        return row(operation);
+    }
+
+    public static String row(String operation) {
+        return PREFIX + operation;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.covey.master.platform.operations;
+
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.OperationStatus.State;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The outcome of a recurring operation's latest run, and when the next may start.
+ *
+ * @param newest the latest matching operation
+ */
+public record OperationHistory(Optional<Resource<OperationSpec, OperationStatus>> newest) {
+
+    /** Returns the history of the matching operations. */
+    public static OperationHistory of(
+            Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> of) {
+        return new OperationHistory(
+                resources.list(Type.OPERATION).stream()
+                        .filter(of)
+                        .max(Comparator.comparing(OperationHistory::begun)));
+    }
+
+    /** The id of the newest; empty if there was none. */
+    public String before() {
+        return newest.map(Resource::id).orElse("");
+    }
+
+    private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {
+        return operation.meta().createdAt();
+    }
+
+    private static State state(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(s -> s.attempt() == operation.spec().attempt())
+                .map(OperationStatus::state)
+                .orElse(State.PENDING);
+    }
+
+    /** Why the newest failed; empty if it did not. */
+    public Optional<String> failure() {
+        return newest.filter(operation -> state(operation) == State.FAILED)
+                .flatMap(Resource::status)
+                .map(OperationStatus::result);
+    }
+
+    /**
+     * Returns when the next run starts, possibly in the past; empty while one is running.
+     *
+     * @param since when it was last requested; earlier failures are ignored
+     * @param due the start time if nothing had failed
+     * @param pause between attempts
+     */
+    public Optional<Instant> next(Instant since, Instant due, Duration pause) {
+        if (newest.filter(operation -> !state(operation).ended()).isPresent()) {
+            return Optional.empty();
+        }
+        return newest.filter(operation -> state(operation) != State.SUCCEEDED)
+                .map(OperationHistory::begun)
+                .filter(begun -> !begun.isBefore(since))
+                .map(begun -> begun.plus(pause))
+                .filter(due::isBefore)
+                .or(() -> Optional.of(due));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.covey.master.platform.operations;
+
+import dev.covey.master.platform.api.ResourceHeader;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A long-running operation as the API returns it. */
+public record OperationView(
+        @JsonUnwrapped ResourceHeader header,
+        String type,
+        String subject,
+        String actor,
+        int attempt,
+        boolean cancelled,
+        Map<String, String> parameters,
+        @OmittedIfEmpty Optional<CodeState> confirmation,
+        OperationStatus status) {
+    /** Builds the view of a stored resource. */
+    public static OperationView of(Resource<?, ?> resource, OperationSpec spec) {
+        return new OperationView(
+                ResourceHeader.of(resource),
+                spec.type(),
+                spec.subject(),
+                spec.actor(),
+                spec.attempt(),
+                spec.cancelled(),
+                spec.parameters(),
+                spec.confirmation()
+                        .map(code -> new CodeState(code.until(), code.triesLeft(), code.given())),
+                resource.status()
+                        .map(OperationStatus.class::cast)
+                        .orElse(
+                                new OperationStatus(
+                                        OperationStatus.State.PENDING,
+                                        spec.attempt(),
+                                        List.of(),
+                                        List.of(),
+                                        "")));
+    }
+
+    /** The state of the confirmation code. */
+    public record CodeState(Instant until, int triesLeft, boolean given) {}
+}

@@ -1,8 +1,0 @@
-/**
- * Balances users across the inbounds of each route. A user keeps an inbound while it is healthy and
- * not overloaded.
- */
-@NullMarked
-package dev.covey.master.subscription.choice;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The format-independent content of a subscription: user, account state, and servers or a notice.
- */
-@NullMarked
-package dev.covey.master.subscription.profile;
-
-import org.jspecify.annotations.NullMarked;

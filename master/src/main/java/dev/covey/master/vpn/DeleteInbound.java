@@ -1,0 +1,39 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.util.OptionalLong;
+
+/**
+ * Deletes an inbound.
+ *
+ * @param inbound id or name
+ * @param revision the expected revision, if any
+ */
+public record DeleteInbound(String inbound, OptionalLong revision) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.INBOUND;
+    }
+
+    @Override
+    public String verb() {
+        return "delete";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
+        CommandPreconditions.revision(old, revision);
+        CommandPreconditions.unlocked(context.resources());
+        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
+    }
+}

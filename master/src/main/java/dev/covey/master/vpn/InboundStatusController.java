@@ -1,0 +1,191 @@
+package dev.covey.master.vpn;
+
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.InboundStatus.Reason;
+import dev.covey.model.InboundStatus.State;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Writes the status of each inbound. Its keys are inbound ids. */
+public final class InboundStatusController implements Controller {
+    @Override
+    public String name() {
+        return "placement";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.INBOUND),
+                ObservedInbound.PREFIX,
+                ProbeVerdict.PREFIX,
+                Key.statusPrefix(Kind.NODE),
+                Key.specPrefix(Kind.NODE));
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.status(Kind.INBOUND));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return view.ids(Kind.INBOUND);
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        String id = change.id();
+        boolean ofNode =
+                change.key().startsWith(Key.statusPrefix(Kind.NODE))
+                        || change.key().startsWith(Key.specPrefix(Kind.NODE));
+        return ofNode ? on(id, view) : List.of(id);
+    }
+
+    private static List<String> on(String node, StoreView view) {
+        return new Resources(view)
+                .list(Type.INBOUND).stream()
+                        .filter(i -> i.spec().node().equals(node))
+                        .map(Resource::id)
+                        .toList();
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        return context
+                .resources()
+                .get(Type.INBOUND, key)
+                .map(inbound -> plan(inbound, context))
+                .orElse(ReconcilePlan.NOTHING);
+    }
+
+    private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
+        Optional<Resource<NodeSpec, NodeStatus>> node =
+                context.resources().get(Type.NODE, inbound.spec().node());
+        InboundStatus now =
+                judge(
+                        inbound.spec(),
+                        node,
+                        ObservedInbound.of(context.view(), inbound.id()),
+                        ProbeVerdict.of(context.view(), inbound.id()));
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(inbound.key(), now);
+        boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
+        if (changed && now.state() == State.FAILED) {
+            tell(context, builder, inbound, now);
+        }
+        probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
+        String why = now.why().isEmpty() ? "" : ": " + now.why();
+        return ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
+    }
+
+    private static void tell(
+            ReconcileContext context,
+            TransactionBuilder builder,
+            Resource<InboundSpec, InboundStatus> inbound,
+            InboundStatus now) {
+        String text = "Inbound '%s' is not serving: %s".formatted(inbound.name(), now.why());
+        context.event(
+                builder,
+                new EventSpec(Severity.WARNING, "inbound_failed", inbound.key().toString(), text));
+    }
+
+    /** A lost worker raises an alarm of its own, so its inbounds raise none. */
+    private static Optional<EventSpec> probeEvent(
+            Resource<InboundSpec, InboundStatus> inbound, InboundStatus now) {
+        boolean wasWithdrawn =
+                inbound.status().filter(InboundStatus::withdrawnByProbes).isPresent();
+        String subject = inbound.key().toString();
+        if (now.withdrawnByProbes() && !wasWithdrawn) {
+            String text =
+                    "Inbound '%s' is no longer offered to users. %s"
+                            .formatted(inbound.name(), now.why());
+            return Optional.of(new EventSpec(Severity.ALARM, "inbound_unreachable", subject, text));
+        }
+        if (wasWithdrawn && now.state() == State.ACTIVE) {
+            String text = "Inbound '%s' is active again.".formatted(inbound.name());
+            return Optional.of(new EventSpec(Severity.NOTICE, "inbound_recovered", subject, text));
+        }
+        return Optional.empty();
+    }
+
+    private static InboundStatus judge(
+            InboundSpec spec,
+            Optional<Resource<NodeSpec, NodeStatus>> node,
+            Optional<ObservedInbound> observed,
+            ProbeVerdict verdict) {
+        long seen = observed.map(ObservedInbound::generation).orElse(0L);
+        if (node.isEmpty()) {
+            return unavailable(Reason.SERVER_UNAVAILABLE, "Its worker was removed.", seen);
+        }
+        NodeStatus.State worker =
+                node.get().status().map(NodeStatus::state).orElse(NodeStatus.State.JOINING);
+        if (worker == NodeStatus.State.LOST || worker == NodeStatus.State.REMOVED) {
+            return verdict == ProbeVerdict.SERVING_SILENTLY
+                    ? unavailable(
+                            Reason.NO_DATA,
+                            "No data from server: its agent is silent, but probes get through.",
+                            seen)
+                    : unavailable(Reason.SERVER_UNAVAILABLE, "Server unavailable.", seen);
+        }
+        if (observed.isEmpty()) {
+            return new InboundStatus(State.PENDING, "Its worker has not applied it yet.", 0);
+        }
+        return observed.get().active()
+                ? probed(spec, verdict, seen)
+                : new InboundStatus(State.FAILED, reason(observed.get()), seen);
+    }
+
+    private static InboundStatus probed(InboundSpec spec, ProbeVerdict verdict, long seen) {
+        return switch (verdict) {
+            case HEALTHY, SERVING_SILENTLY -> new InboundStatus(State.ACTIVE, "", seen);
+            case SUSPECT ->
+                    new InboundStatus(
+                            State.ACTIVE,
+                            "Probes fail, but too few servers confirm it: check port %d."
+                                    .formatted(spec.port()),
+                            seen,
+                            Optional.of(Reason.SUSPECT));
+            case UNREACHABLE ->
+                    unavailable(
+                            Reason.UNREACHABLE,
+                            "Unreachable from your servers: check the firewall for port %d."
+                                    .formatted(spec.port()),
+                            seen);
+            case MASQUERADE_DOWN ->
+                    unavailable(
+                            Reason.MASQUERADE_DOWN,
+                            "Masquerade site unavailable: the worker gets no TLS 1.3 from %s."
+                                    .formatted(spec.masquerade()),
+                            seen);
+        };
+    }
+
+    private static InboundStatus unavailable(Reason reason, String why, long seen) {
+        return new InboundStatus(State.UNAVAILABLE, why, seen, Optional.of(reason));
+    }
+
+    private static String reason(ObservedInbound observed) {
+        return observed.why().isEmpty() ? "Its worker gave no reason." : observed.why();
+    }
+}

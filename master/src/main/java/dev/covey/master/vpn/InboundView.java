@@ -1,0 +1,72 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An inbound as the API returns it.
+ *
+ * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.
+ */
+public record InboundView(
+        @JsonUnwrapped ResourceHeader header,
+        String node,
+        String nodeName,
+        String route,
+        String routeName,
+        InboundSpec.Protocol protocol,
+        int port,
+        String masquerade,
+        boolean blockTorrents,
+        List<String> allowedNetworks,
+        String publicKey,
+        List<String> shortIds,
+        Health status,
+        int online,
+        long bytesPerSecond) {
+    /** Builds the view of a stored resource. */
+    public static InboundView of(Resource<?, ?> resource, InboundSpec spec, ViewContext context) {
+        InboundStatus status =
+                resource.status()
+                        .map(InboundStatus.class::cast)
+                        .orElse(
+                                new InboundStatus(
+                                        InboundStatus.State.PENDING,
+                                        "Its worker has not reported it yet.",
+                                        0));
+        var metrics = context.metrics().inbound(resource.id());
+        return new InboundView(
+                ResourceHeader.of(resource),
+                spec.node(),
+                context.name(Type.NODE, spec.node()),
+                spec.route(),
+                context.name(Type.ROUTE, spec.route()),
+                spec.protocol(),
+                spec.port(),
+                spec.masquerade(),
+                spec.blockTorrents(),
+                spec.allowedNetworks(),
+                spec.publicKey(),
+                spec.shortIds(),
+                new Health(
+                        status.state(), status.why(), status.observedGeneration(), status.reason()),
+                metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),
+                metrics.map(NodeMetrics.InboundMetrics::bytesPerSecond).orElse(0L));
+    }
+
+    /** Whether the inbound serves users. */
+    public record Health(
+            InboundStatus.State state,
+            String why,
+            long observedGeneration,
+            @OmittedIfEmpty Optional<InboundStatus.Reason> reason) {}
+}

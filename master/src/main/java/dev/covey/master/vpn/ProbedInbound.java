@@ -1,0 +1,22 @@
+package dev.covey.master.vpn;
+
+import dev.covey.wire.v1.ProbeTarget;
+
+/**
+ * An inbound in a round of probes. Prints without the credential.
+ *
+ * @param node id of its worker
+ * @param verdict as stored when the round began
+ */
+public record ProbedInbound(String node, ProbeTarget target, ProbeVerdict verdict) {
+
+    /** The inbound's id. */
+    public String id() {
+        return target.getInbound();
+    }
+
+    @Override
+    public String toString() {
+        return "ProbedInbound[" + id() + "]";
+    }
+}

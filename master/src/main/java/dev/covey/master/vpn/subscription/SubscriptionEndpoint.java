@@ -1,0 +1,53 @@
+package dev.covey.master.vpn.subscription;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import java.util.List;
+import java.util.function.Function;
+
+/** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
+public final class SubscriptionEndpoint {
+
+    private final SubscriptionService subscriptions;
+
+    /** Creates the endpoints. */
+    public SubscriptionEndpoint(SubscriptionService subscriptions) {
+        this.subscriptions = subscriptions;
+    }
+
+    /** Returns the endpoint. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.reads(
+                        "/sub/{token}",
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.reads(
+                                "subscription",
+                                "Returns a user's subscription in the client app's format.",
+                                "text/plain"),
+                        this::answer));
+    }
+
+    private ApiResponse answer(ApiCall call) {
+        return serve(call.request(), call.variable("token"), subscriptions::answer);
+    }
+
+    /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
+    public static ApiResponse serve(
+            ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
+        SubscriptionResponse response =
+                source.apply(
+                        new SubscriptionRequest(
+                                token,
+                                request.target().parameter("format"),
+                                request.header("Accept"),
+                                request.header("User-Agent"),
+                                request.header("Host")));
+        return new ApiResponse(
+                response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
+    }
+}

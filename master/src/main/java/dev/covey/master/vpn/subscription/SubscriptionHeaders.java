@@ -1,0 +1,97 @@
+package dev.covey.master.vpn.subscription;
+
+import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
+import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.page.SubscriptionPage;
+import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Builds subscription responses with the conventional headers that VPN apps read. {@code
+ * subscription-userinfo} always has all four keys, because some apps show nothing if one is
+ * missing.
+ */
+final class SubscriptionHeaders {
+
+    private static final String UPDATE_HOURS = "1";
+
+    private SubscriptionHeaders() {}
+
+    /** Returns the response for a VPN app. */
+    static SubscriptionResponse file(SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Content-Type", format.mediaType());
+        headers.put("Content-Disposition", attachment(profile.user() + format.extension()));
+        headers.put("Subscription-Userinfo", usage(profile.account()));
+        headers.put("Profile-Title", "base64:" + base64(profile.title()));
+        headers.put("Profile-Update-Interval", UPDATE_HOURS);
+        headers.put("Profile-Web-Page-Url", profile.url());
+        String query = request.format().map(_ -> "?format=" + format.word()).orElse("");
+        request.host()
+                .flatMap(profile.urls()::fallbackFor)
+                .ifPresent(url -> headers.put("Fallback-Url", url + query));
+        if (!profile.supportUrl().isEmpty()) {
+            headers.put("Support-Url", inHeader(profile.supportUrl()));
+        }
+        addPrivacy(headers);
+        return new SubscriptionResponse(200, headers, format.write(profile.entries()));
+    }
+
+    /** Returns the response for a browser. */
+    static SubscriptionResponse page(SubscriptionProfile profile, String html) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Content-Type", "text/html; charset=utf-8");
+        headers.put("Content-Security-Policy", SubscriptionPage.POLICY);
+        headers.put("Subscription-Userinfo", usage(profile.account()));
+        addPrivacy(headers);
+        return new SubscriptionResponse(200, headers, html.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The URL is a secret, so forbid caching, indexing and referrers. */
+    private static void addPrivacy(Map<String, String> headers) {
+        headers.put("Cache-Control", "no-store");
+        headers.put("Vary", "Accept, User-Agent");
+        headers.put("Referrer-Policy", "no-referrer");
+        headers.put("X-Robots-Tag", "noindex");
+        headers.put("X-Content-Type-Options", "nosniff");
+    }
+
+    private static String usage(AccountSummary account) {
+        return "upload=%d; download=%d; total=%d; expire=%d"
+                .formatted(
+                        account.upload(),
+                        account.download(),
+                        account.limit(),
+                        account.expiresAt().map(Instant::getEpochSecond).orElse(0L));
+    }
+
+    /** RFC 6266: an ASCII fallback file name plus the UTF-8 name. */
+    private static String attachment(String file) {
+        return "attachment; filename=\"%s\"; filename*=UTF-8''%s"
+                .formatted(file.replaceAll("[^A-Za-z0-9._@-]", "_"), ShareLinks.encoded(file));
+    }
+
+    /** Field values are ASCII (RFC 9110, 5.5); whatever else a URL has is percent-encoded. */
+    private static String inHeader(String url) {
+        StringBuilder ascii = new StringBuilder();
+        url.codePoints()
+                .forEach(
+                        c -> {
+                            if (c > ' ' && c < 0x7f) {
+                                ascii.appendCodePoint(c);
+                            } else {
+                                ascii.append(ShareLinks.encoded(Character.toString(c)));
+                            }
+                        });
+        return ascii.toString();
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

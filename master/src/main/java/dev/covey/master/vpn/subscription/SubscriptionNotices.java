@@ -1,0 +1,31 @@
+package dev.covey.master.vpn.subscription;
+
+import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.AmountFormatter;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Builds the messages that apps show instead of servers, such as "expired". */
+final class SubscriptionNotices {
+
+    /** The user may use the service, but no server works. */
+    static final Notice NOWHERE = new Notice("No server is available now");
+
+    private SubscriptionNotices() {}
+
+    /** Why this account may not use the service; absent if it may. */
+    static Optional<Notice> of(AccountSummary account) {
+        return switch (account.state()) {
+            case ACTIVE -> Optional.empty();
+            case DISABLED -> Optional.of(new Notice("Access is switched off"));
+            case LIMITED ->
+                    Optional.of(new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
+            case EXPIRED -> account.expiresAt().map(end -> new Notice(expired(end)));
+        };
+    }
+
+    private static String expired(Instant end) {
+        return "Expired on " + AmountFormatter.day(end);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.covey.master.vpn.subscription;
+
+import java.util.Optional;
+
+/**
+ * What somebody asks for under {@code /sub/TOKEN}; nothing of it is trusted.
+ *
+ * @param format the query parameter
+ * @param accept the header
+ * @param userAgent the header
+ * @param host the header
+ */
+public record SubscriptionRequest(
+        String token,
+        Optional<String> format,
+        Optional<String> accept,
+        Optional<String> userAgent,
+        Optional<String> host) {
+
+    /** A request without a Host header. */
+    public SubscriptionRequest(
+            String token,
+            Optional<String> format,
+            Optional<String> accept,
+            Optional<String> userAgent) {
+        this(token, format, accept, userAgent, Optional.empty());
+    }
+
+    /** Everything but the token. */
+    @Override
+    public String toString() {
+        return "SubscriptionRequest[" + format + ", " + accept + ", " + userAgent + "]";
+    }
+}

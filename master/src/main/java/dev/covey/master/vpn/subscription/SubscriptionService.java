@@ -1,0 +1,177 @@
+package dev.covey.master.vpn.subscription;
+
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshot;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
+import dev.covey.master.vpn.subscription.choice.InboundSelector;
+import dev.covey.master.vpn.subscription.choice.LinkOrigins;
+import dev.covey.master.vpn.subscription.choice.RoutePool;
+import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
+import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.format.RequestedFormat;
+import dev.covey.master.vpn.subscription.page.SubscriptionPage;
+import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
+import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.UserSpec;
+import dev.covey.model.UserStatus;
+import dev.covey.runtime.store.StoreView;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves users' subscriptions. Safe from any thread; never waits for anything. */
+public final class SubscriptionService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionService.class);
+
+    private final Supplier<StoreView> views;
+    private final SecretUnsealer unsealer;
+    private final InstantSource time;
+    private final RoutingSnapshotCache cache;
+
+    /**
+     * Creates the service.
+     *
+     * @param views supplies this master's latest store view
+     * @param time cluster time
+     */
+    public SubscriptionService(Supplier<StoreView> views, SecretUnsealer unsealer, InstantSource time, RoutingSnapshotCache cache) {
+        this.views = views;
+        this.unsealer = unsealer;
+        this.time = time;
+        this.cache = cache;
+    }
+
+    /** Answers GET; for HEAD the caller leaves out the body. */
+    public SubscriptionResponse answer(SubscriptionRequest request) {
+        try {
+            return find(views.get(), request.token())
+                    .map(profile -> render(request, profile))
+                    .orElseGet(SubscriptionResponse::notFound);
+        } catch (ProblemException e) {
+            return SubscriptionResponse.refusal(
+                    503, "This subscription is temporarily unavailable. Contact support.");
+        }
+    }
+
+    /**
+     * Returns the profile that a token opens in a view.
+     *
+     * @throws ProblemException if the user's secrets cannot be opened
+     */
+    public Optional<SubscriptionProfile> find(StoreView view, String token) {
+        Optional<Resource<UserSpec, UserStatus>> user = TokenLookup.find(view, token);
+        try {
+            return user.map(found -> profile(view, found, token));
+        } catch (ProblemException e) {
+            LOG.error(
+                    "subscription of user {}: {}", user.orElseThrow().id(), e.problem().message());
+            throw e;
+        }
+    }
+
+    /**
+     * The links of a user, for administrators: also those of a user who may not use them now.
+     *
+     * @throws ProblemException if the user's secrets cannot be opened
+     */
+    public UserLinks links(Resource<UserSpec, UserStatus> user) {
+        RoutingSnapshot snapshot = cache.at(views.get());
+        String row = user.key().specRow();
+        String token = unsealer.open(row, user.spec().subscription());
+        List<UserLinks.Link> links =
+                lines(snapshot, user).stream()
+                        .map(
+                                line ->
+                                        new UserLinks.Link(
+                                                line.route(),
+                                                line.server().name(),
+                                                ShareLinks.link(line.server())))
+                        .toList();
+        return new UserLinks(url(snapshot.topology().origins().primary(), token), links);
+    }
+
+    /** Writes a profile in the format that a request asks for. */
+    public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+        Optional<RequestedFormat> wish = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
+        if (wish.isEmpty()) {
+            String words = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
+            return SubscriptionResponse.refusal(400, "Expected format to be one of " + words + ".");
+        }
+        return switch (wish.get()) {
+            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
+            case RequestedFormat.File(SubscriptionFormat format) -> SubscriptionHeaders.file(profile, format, request);
+        };
+    }
+
+    private SubscriptionProfile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
+        RoutingSnapshot snapshot = cache.at(view);
+        UsageCounter counter = UsageCounter.of(view, user.spec().number());
+        AccountSummary account = AccountSummary.of(user.spec(), counter, time.instant());
+        List<ProfileEntry> entries = entries(snapshot, user, account);
+        return new SubscriptionProfile(
+                snapshot.topology().title(),
+                snapshot.topology().supportUrl(),
+                urls(snapshot.topology().origins(), token, entries),
+                user.name(),
+                account,
+                entries);
+    }
+
+    private static ProfileUrls urls(LinkOrigins origins, String token, List<ProfileEntry> entries) {
+        List<String> hosts = new ArrayList<>();
+        for (ProfileEntry entry : entries) {
+            if (entry instanceof ProfileEntry.Server server) {
+                hosts.add(server.target().host());
+            }
+        }
+        return new ProfileUrls(
+                url(origins.primary(), token),
+                origins.stable(),
+                origins.alternatives(hosts).stream().map(origin -> url(origin, token)).toList());
+    }
+
+    private static String url(String origin, String token) {
+        return origin + "/sub/" + token;
+    }
+
+    private List<ProfileEntry> entries(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user, AccountSummary account) {
+        Optional<Notice> notice = SubscriptionNotices.of(account);
+        if (notice.isPresent()) {
+            return List.of(notice.get());
+        }
+        List<Line> lines = lines(snapshot, user);
+        return lines.isEmpty()
+                ? List.of(SubscriptionNotices.NOWHERE)
+                : lines.stream().<ProfileEntry>map(Line::server).toList();
+    }
+
+    private record Line(String route, ProfileEntry.Server server) {}
+
+    /** Returns one entry for each allowed route that has a live inbound. */
+    private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
+        UserSpec spec = user.spec();
+        String credential = unsealer.open(user.key().specRow(), spec.credential());
+        UniqueEntryNames names = new UniqueEntryNames();
+        List<Line> lines = new ArrayList<>();
+        for (RoutePool pool : snapshot.topology().pools()) {
+            if (spec.routes().isEmpty() || spec.routes().contains(pool.route())) {
+                InboundSelector.of(pool, spec.number(), snapshot.busy())
+                        .map(c -> new ProfileEntry.Server(names.unique(c.name()), c.target(), credential))
+                        .ifPresent(server -> lines.add(new Line(pool.name(), server)));
+            }
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.covey.master.vpn.subscription;
+
+import java.util.List;
+
+/**
+ * A VPN user's subscription URL and share links, all of which are secret.
+ *
+ * @param subscriptionUrl the URL that VPN apps poll
+ * @param links one for each route that has a live inbound
+ */
+public record UserLinks(String subscriptionUrl, List<Link> links) {
+
+    /** Copies the list. */
+    public UserLinks {
+        links = List.copyOf(links);
+    }
+
+    /**
+     * A share link that a VPN app imports directly.
+     *
+     * @param route the route's name
+     * @param name the inbound's name, which the user sees
+     */
+    public record Link(String route, String name, String link) {
+
+        /** Omits the secret link. */
+        @Override
+        public String toString() {
+            return "Link[" + route + ", " + name + "]";
+        }
+    }
+
+    /** Shows only the number of links. */
+    @Override
+    public String toString() {
+        return "UserLinks[" + links.size() + "]";
+    }
+}

@@ -1,0 +1,73 @@
+package dev.covey.master.vpn.subscription.choice;
+
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What all subscriptions of a cluster have in common.
+ *
+ * @param title shown above the lines
+ * @param supportUrl empty for none
+ * @param origins where the cluster answers users
+ * @param pools all routes, ordered by name
+ */
+public record VpnTopology(String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
+
+    /** Copies the list. */
+    public VpnTopology {
+        pools = List.copyOf(pools);
+    }
+
+    /**
+     * Reads the topology from the store.
+     *
+     * @param self id of the node used in subscription URLs; another master is used if it is gone
+     */
+    public static VpnTopology of(Resources resources, String self) {
+        Map<String, Resource<NodeSpec, NodeStatus>> nodes = new HashMap<>();
+        resources.list(Type.NODE).forEach(node -> nodes.put(node.id(), node));
+        Map<String, List<InboundCandidate>> byRoute = new HashMap<>();
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+            Resource<NodeSpec, NodeStatus> node = nodes.get(inbound.spec().node());
+            if (node != null) {
+                byRoute.computeIfAbsent(inbound.spec().route(), _ -> new ArrayList<>())
+                        .add(InboundCandidate.of(inbound, node));
+            }
+        }
+        List<RoutePool> pools =
+                resources.list(Type.ROUTE).stream()
+                        .map(
+                                r ->
+                                        RoutePool.of(
+                                                r.id(),
+                                                r.name(),
+                                                r.spec().algorithm(),
+                                                byRoute.getOrDefault(r.id(), List.of())))
+                        .sorted(Comparator.comparing(RoutePool::name).thenComparing(RoutePool::route))
+                        .toList();
+        Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
+        return new VpnTopology(
+                cluster.map(VpnTopology::title).orElse("Covey"),
+                cluster.map(c -> c.spec().supportUrl()).orElse(""),
+                LinkOrigins.of(resources, self),
+                pools);
+    }
+
+    private static String title(Resource<OwnClusterSpec, ClusterStatus> cluster) {
+        String title = cluster.spec().profileTitle();
+        return title.isBlank() ? cluster.name() : title;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.covey.master.vpn.subscription.profile;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Locale;
+
+/** Formats byte counts and dates for VPN users. */
+public final class AmountFormatter {
+
+    private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
+
+    private AmountFormatter() {}
+
+    /** Formats bytes in decimal units, such as {@code 1.5 GB}. */
+    public static String bytes(long count) {
+        double amount = count;
+        int unit = 0;
+        while (amount >= 999.95 && unit < UNITS.length - 1) {
+            amount /= 1000;
+            unit++;
+        }
+        String digits = String.format(Locale.ROOT, unit == 0 ? "%.0f" : "%.1f", amount);
+        return digits.replaceFirst("\\.0$", "") + " " + UNITS[unit];
+    }
+
+    /** Formats a UTC date, such as {@code 2030-01-31}. */
+    public static String day(Instant moment) {
+        return moment.atZone(ZoneOffset.UTC).toLocalDate().toString();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.covey.master.vpn.subscription.profile;
+
+import java.util.List;
+
+/**
+ * The subscription of one user at one moment.
+ *
+ * @param title shown above the lines
+ * @param supportUrl empty for none
+ * @param urls where it is fetched from: secret
+ * @param user the user's name
+ * @param entries at least one: servers, or a single notice
+ */
+public record SubscriptionProfile(
+        String title,
+        String supportUrl,
+        ProfileUrls urls,
+        String user,
+        AccountSummary account,
+        List<ProfileEntry> entries) {
+
+    /** Copies the list. */
+    public SubscriptionProfile {
+        entries = List.copyOf(entries);
+        if (entries.isEmpty()) {
+            throw new IllegalArgumentException("a profile without entries");
+        }
+    }
+
+    /** The URL that users are given. */
+    public String url() {
+        return urls.primary();
+    }
+
+    /** Omits all secrets. */
+    @Override
+    public String toString() {
+        return "Profile[" + user + ", " + account.state() + "]";
+    }
+}

@@ -1,0 +1,71 @@
+package dev.covey.master.vpn.subscription.relay;
+
+import dev.covey.model.AcmeSettings;
+import dev.covey.model.FieldChecks;
+import dev.covey.pki.ca.SigningRequest;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.PemCodec;
+import java.security.PublicKey;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON messages that a node posts to a master under its own certificate, and their replies. */
+public final class RelayProtocol {
+
+    /** Takes a {@link LookupRequest} and returns a {@link LookupReply}. */
+    public static final String LOOKUP = "/v1/subscription-relay/lookup";
+
+    /** Takes a {@link CheckRequest} and returns a {@link CheckReply}. */
+    public static final String CHECK = "/v1/subscription-relay/check";
+
+    /** Takes a {@link CertificateRequest} and returns a {@link CertificateReply}. */
+    public static final String CERTIFICATE = "/v1/subscription-relay/certificate";
+
+    /** The most hashes in one check; they fit into one request body. */
+    static final int MAX_HASHES = 2000;
+
+    private RelayProtocol() {}
+
+    /** Asks for the profile of a token. */
+    public record LookupRequest(String token) {
+        @Override
+        public String toString() {
+            return "LookupRequest";
+        }
+    }
+
+    /** The profile at a revision of the store; absent if the token belongs to nobody. */
+    public record LookupReply(long revision, Optional<RelayedProfile> profile) {}
+
+    /** Asks whether any user has changed since a revision, and which token hashes are invalid. */
+    public record CheckRequest(long since, List<String> hashes) {
+        /** Refuses too many hashes. */
+        public CheckRequest {
+            FieldChecks.maxCount("hashes", hashes.size(), MAX_HASHES);
+        }
+    }
+
+    /** Names the hashes whose users are deleted, revoked or disabled at a revision. */
+    public record CheckReply(long revision, boolean usersChanged, List<String> invalid) {}
+
+    /** Asks for a certificate for the node's HTTPS port, with a PKCS #10 request in PEM. */
+    public record CertificateRequest(String signingRequest) {
+        private static final String LABEL = "CERTIFICATE REQUEST";
+
+        /** Creates the request for a key. */
+        public static CertificateRequest of(P256Key key) {
+            return new CertificateRequest(PemCodec.text(LABEL, SigningRequest.create(key)));
+        }
+
+        /** Returns the key after verifying that the sender holds it. */
+        public PublicKey verifiedKey() {
+            List<byte[]> blocks = PemCodec.blocks(signingRequest, LABEL);
+            FieldChecks.that(blocks.size() == 1, "signingRequest", "one request in PEM", blocks.size());
+            return SigningRequest.read(blocks.getFirst()).key();
+        }
+    }
+
+    /** A chain in PEM, the node's public address, and the cluster's ACME service if it has one. */
+    public record CertificateReply(
+            String chain, String publicAddress, Optional<AcmeSettings> acme) {}
+}

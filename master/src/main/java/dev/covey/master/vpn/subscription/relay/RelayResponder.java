@@ -1,0 +1,50 @@
+package dev.covey.master.vpn.subscription.relay;
+
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+
+/** The master's end of the {@link RelayProtocol}. Thread-safe; never waits. */
+public record RelayResponder(SubscriptionService subscriptions) {
+
+    /** Looks up the profile of a token. */
+    public LookupReply lookup(StoreView view, LookupRequest request) {
+        return new LookupReply(
+                view.revision(), subscriptions.find(view, request.token()).map(RelayedProfile::of));
+    }
+
+    /** Tells a node which of its copies it must delete. */
+    public CheckReply check(Resources resources, CheckRequest request) {
+        StoreView view = resources.view();
+        boolean unchanged =
+                request.since() > 0
+                        && request.since() <= view.revision()
+                        && view.holds(
+                                new CommitCondition.PrefixUnchanged(
+                                        Key.specPrefix(Kind.USER), request.since()));
+        List<String> invalid =
+                request.hashes().stream().filter(hash -> !isValid(resources, hash)).toList();
+        return new CheckReply(view.revision(), !unchanged, invalid);
+    }
+
+    private static boolean isValid(Resources resources, String hash) {
+        return SecretIndex.SUBSCRIPTION
+                .id(resources.view(), hash)
+                .flatMap(id -> resources.get(Type.USER, id))
+                .filter(
+                        user ->
+                                user.spec().enabled()
+                                        && user.spec().subscriptionHash().equals(hash))
+                .isPresent();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.covey.master.vpn.subscription.relay;
+
+import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. */
+public record RelayedProfile(
+        String title,
+        String supportUrl,
+        ProfileUrls urls,
+        String user,
+        AccountSummary account,
+        List<ProfileEntry.Server> servers,
+        List<ProfileEntry.Notice> notices) {
+
+    static RelayedProfile of(SubscriptionProfile profile) {
+        return new RelayedProfile(
+                profile.title(),
+                profile.supportUrl(),
+                profile.urls(),
+                profile.user(),
+                profile.account(),
+                entries(profile, ProfileEntry.Server.class),
+                entries(profile, ProfileEntry.Notice.class));
+    }
+
+    SubscriptionProfile toProfile() {
+        List<ProfileEntry> entries = Stream.<ProfileEntry>concat(servers.stream(), notices.stream()).toList();
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries);
+    }
+
+    private static <T> List<T> entries(SubscriptionProfile profile, Class<T> type) {
+        return profile.entries().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+}

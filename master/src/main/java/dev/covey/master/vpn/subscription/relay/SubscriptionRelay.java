@@ -1,0 +1,117 @@
+package dev.covey.master.vpn.subscription.relay;
+
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
+import dev.covey.master.vpn.subscription.SubscriptionRequest;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
+import dev.covey.pki.token.BearerTokens;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
+
+/** Answers subscriptions by asking a master, or from the last copy. Thread-safe; blocks. */
+public final class SubscriptionRelay {
+
+    /** Bounds the load that strangers can put on the masters through one node. */
+    private static final int MAX_LOOKUPS = 32;
+
+    private final MasterChannel masters;
+    private final ProfileCache cache;
+    private final Semaphore lookups = new Semaphore(MAX_LOOKUPS, true);
+
+    /** Creates a relay that keeps its copies in {@code cache}. */
+    public SubscriptionRelay(MasterChannel masters, ProfileCache cache) {
+        this.masters = masters;
+        this.cache = cache;
+    }
+
+    /** Answers GET; for HEAD the caller leaves out the body. */
+    public SubscriptionResponse answer(SubscriptionRequest request) {
+        String token = request.token();
+        if (!BearerTokens.isSubscription(token)) {
+            return SubscriptionResponse.notFound();
+        }
+        Optional<LookupReply> reply = lookup(token);
+        if (reply.isEmpty()) {
+            return cache.get(token)
+                    .map(copy -> SubscriptionService.render(request, copy.toProfile()))
+                    .orElseGet(SubscriptionRelay::unavailable);
+        }
+        Optional<RelayedProfile> profile = reply.get().profile();
+        // An outdated notice would replace the working servers in an app, so none is saved.
+        if (profile.isPresent() && !profile.get().servers().isEmpty()) {
+            cache.put(token, profile.get(), reply.get().revision());
+        } else {
+            cache.remove(BearerTokens.hash(token));
+        }
+        return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
+    }
+
+    /**
+     * Deletes the copies of deleted, revoked and disabled users. Call it every few seconds: it
+     * sends the hashes only after a user has changed, and nothing if there are no copies.
+     */
+    public void dropInvalidCopies() {
+        Map<String, Long> revisions = cache.revisions();
+        if (revisions.isEmpty()) {
+            return;
+        }
+        long since = Collections.min(revisions.values());
+        if (check(since, List.of()).filter(CheckReply::usersChanged).isEmpty()) {
+            return;
+        }
+        for (List<String> hashes :
+                revisions.keySet().stream()
+                        .gather(Gatherers.windowFixed(RelayProtocol.MAX_HASHES))
+                        .toList()) {
+            Optional<CheckReply> reply = check(since, hashes);
+            if (reply.isEmpty()) {
+                return;
+            }
+            reply.get().invalid().forEach(cache::remove);
+            cache.markValid(hashes, reply.get().revision());
+        }
+    }
+
+    private Optional<CheckReply> check(long since, List<String> hashes) {
+        return masters.call(RelayProtocol.CHECK, new CheckRequest(since, hashes), CheckReply.class);
+    }
+
+    private Optional<LookupReply> lookup(String token) {
+        try {
+            if (!lookups.tryAcquire(1, TimeUnit.SECONDS)) {
+                return Optional.empty();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+        try {
+            return masters.call(RelayProtocol.LOOKUP, new LookupRequest(token), LookupReply.class);
+        } finally {
+            lookups.release();
+        }
+    }
+
+    /** Apps overwrite their link with these headers, so they only ever name the stable address. */
+    private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+        SubscriptionResponse response = SubscriptionService.render(request, profile);
+        if (!profile.urls().stable() || request.format().isPresent()) {
+            return response;
+        }
+        return response.with("New-Url", profile.url()).with("Moved-Permanently-To", profile.url());
+    }
+
+    private static SubscriptionResponse unavailable() {
+        return SubscriptionResponse.refusal(503, "This subscription is unavailable now. Try again later.")
+                .with("Retry-After", "60");
+    }
+}

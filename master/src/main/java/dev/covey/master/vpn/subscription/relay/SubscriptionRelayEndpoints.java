@@ -1,0 +1,98 @@
+package dev.covey.master.vpn.subscription.relay;
+
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.json.Json;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.security.PublicKey;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Serves the {@link RelayProtocol} to nodes that show their certificate, and to nobody else. */
+public record SubscriptionRelayEndpoints(
+        StoreReader reader,
+        SubscriptionService subscriptions,
+        Supplier<MasterKeys> keys,
+        InstantSource time,
+        IdGenerator ids) {
+
+    private static final String JSON = "application/json";
+
+    /** The endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                endpoint(RelayProtocol.LOOKUP, "For nodes: the profile of a token.", this::lookup),
+                endpoint(RelayProtocol.CHECK, "For nodes: which copies are invalid.", this::check),
+                endpoint(
+                        RelayProtocol.CERTIFICATE,
+                        "For nodes: a certificate to serve subscriptions with.",
+                        this::certificate));
+    }
+
+    private static ApiEndpoint endpoint(String path, String summary, Function<ApiRequest, Object> reply) {
+        return ApiEndpoint.queries(
+                path,
+                AccessLevel.PUBLIC,
+                new EndpointDoc("subscription", summary, EndpointDoc.Payload.of(JSON), 200, EndpointDoc.Payload.of(JSON)),
+                call -> ApiResponse.json(reply.apply(call.request())));
+    }
+
+    private Object lookup(ApiRequest request) {
+        authenticate(request);
+        LookupRequest lookup = Json.readStrict(request.json(), LookupRequest.class);
+        return new RelayResponder(subscriptions).lookup(reader.local().view(), lookup);
+    }
+
+    private Object check(ApiRequest request) {
+        authenticate(request);
+        CheckRequest check = Json.readStrict(request.json(), CheckRequest.class);
+        return new RelayResponder(subscriptions).check(reader.local(), check);
+    }
+
+    private Object certificate(ApiRequest request) {
+        Resource<NodeSpec, NodeStatus> node = authenticate(request);
+        PublicKey key = Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
+        Resources resources = reader.local();
+        CertificateAuthority authority = keys.get().authority();
+        CertificateTemplate order =
+                RelayCertificateOrder.of(resources, authority.clusterId(), node.id(), key);
+        return new CertificateReply(
+                PemCodec.text(authority.issue(order, time.instant(), ids::secret)),
+                node.spec().publicAddress(),
+                resources.ownCluster().flatMap(cluster -> cluster.spec().acme()));
+    }
+
+    private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
+        Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
+        if (node.isEmpty()) {
+            throw new ProblemException(
+                    new Problem.Forbidden(
+                            "not_a_member", "Expected the certificate of a node of this cluster."));
+        }
+        request.markAuthenticated();
+        return node.get();
+    }
+}

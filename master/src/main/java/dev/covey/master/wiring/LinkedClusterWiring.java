@@ -1,0 +1,48 @@
+package dev.covey.master.wiring;
+
+import dev.covey.master.platform.api.LinkedClusterForwarder;
+import dev.covey.master.platform.forwarding.EventStreamRelay;
+import dev.covey.master.fleet.HttpsLinkedClusterForwarder;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.fleet.ClusterLinkHandler;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.fleet.LinkedClusterPoller;
+import dev.covey.master.fleet.RemoteClient;
+import dev.covey.master.fleet.LinkedClusterCache;
+import dev.covey.runtime.task.TaskRunner;
+
+/**
+ * Wires up the API components that link to other clusters, poll them and forward requests to them.
+ */
+final class LinkedClusterWiring {
+
+    private final ApiDependencies.Machine machine;
+    private final StoreSealer seals;
+    private final StoreReader reader;
+    private final RemoteClient client;
+    private final LinkedClusterCache cache = new LinkedClusterCache();
+
+    LinkedClusterWiring(ApiDependencies ports, StoreReader reader) {
+        this.machine = ports.machine();
+        this.seals = ports.trust().seals();
+        this.reader = reader;
+        this.client = new RemoteClient(machine.time(), machine.tasks());
+    }
+
+    LinkedClusterCache sights() {
+        return cache;
+    }
+
+    LinkedClusterForwarder forwarder() {
+        return new HttpsLinkedClusterForwarder(client, seals, new EventStreamRelay(machine.tasks(), machine.clock()));
+    }
+
+    ClusterLinkHandler linking(CommandExecutor executor) {
+        return new ClusterLinkHandler(executor, client, cache, seals, machine.ids());
+    }
+
+    TaskRunner.Cancel startPolling(TaskRunner tasks) {
+        return new LinkedClusterPoller(reader::local, client, seals, cache, machine.time()).start(tasks);
+    }
+}

@@ -1,0 +1,400 @@
+package dev.covey.master.wiring;
+
+import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.auth.FailedLoginAudit;
+import dev.covey.master.platform.auth.LoginThrottle;
+import dev.covey.master.platform.auth.PasswordHashingPool;
+import dev.covey.master.membership.connectivity.DialBackProber;
+import dev.covey.master.platform.api.ApiRouter;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.forwarding.MetricsMirror;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.watch.WatchStreams;
+import dev.covey.master.platform.api.OpenApiEndpoint;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.administrators.AccountEndpoints;
+import dev.covey.master.addresses.AddressEndpoints;
+import dev.covey.master.backups.BackupEndpoints;
+import dev.covey.master.certificates.CertificateEndpoints;
+import dev.covey.master.openstack.CloudEndpoints;
+import dev.covey.master.cluster.ClusterEndpoints;
+import dev.covey.master.operations.ConfirmationEndpoints;
+import dev.covey.master.membership.SshConnectHandler;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.elastic.DomainEndpoints;
+import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.membership.NodeCredentialIssuer;
+import dev.covey.master.cluster.FleetEndpoints;
+import dev.covey.master.instances.ImageEndpoints;
+import dev.covey.master.vpn.InboundEndpoints;
+import dev.covey.master.instances.InstanceConsoleEndpoints;
+import dev.covey.master.instances.InstanceEndpoints;
+import dev.covey.master.membership.JoinCommandFormatter;
+import dev.covey.master.membership.JoinEndpoint;
+import dev.covey.master.membership.JoinStringEndpoints;
+import dev.covey.master.membership.LeaveEndpoint;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.elastic.LoadBalancerEndpoints;
+import dev.covey.master.administrators.LoginService;
+import dev.covey.master.notifications.MailEndpoints;
+import dev.covey.master.membership.MasterRoleEndpoints;
+import dev.covey.master.membership.MasterEndpoints;
+import dev.covey.master.membership.NodeEndpoints;
+import dev.covey.master.operations.OperationEndpoints;
+import dev.covey.master.cluster.OverviewEndpoints;
+import dev.covey.master.instances.InstanceDependencyEndpoints;
+import dev.covey.master.vpn.RouteEndpoints;
+import dev.covey.master.administrators.SessionEndpoints;
+import dev.covey.master.cluster.StatusEndpoint;
+import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
+import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
+import dev.covey.master.membership.LeadershipTransferHandler;
+import dev.covey.master.vpn.UserEndpoints;
+import dev.covey.master.notifications.WebhookEndpoints;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.recovery.EpochEndpoint;
+import dev.covey.master.cluster.MasterMetricsExporter;
+import dev.covey.master.cluster.SystemEndpoints;
+import dev.covey.master.platform.api.ConsoleAssetHandler;
+import dev.covey.master.backups.BackupTargetResolver;
+import dev.covey.master.backups.BackupLister;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.addresses.DnsPublisher;
+import dev.covey.master.notifications.EmailSender;
+import dev.covey.master.openstack.StackEffectHandler;
+import dev.covey.master.openstack.StackReconciler;
+import dev.covey.master.vpn.subscription.SubscriptionService;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
+import dev.covey.master.notifications.WebhookSender;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wires up and serves everything on a master's HTTPS port: REST API, streams and console.
+ * Thread-safe.
+ */
+public final class MasterApi implements AutoCloseable {
+
+    /** Short enough to answer before the client times out. */
+    private static final Duration MAIL_TESTED_WITHIN = Duration.ofSeconds(15);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
+
+    private final EmbeddedHttpServer server;
+    private final Optional<EmbeddedHttpServer> local;
+    private final List<TaskRunner.Cancel> backgroundTasks;
+
+    /**
+     * Starts the server; fails if the address is in use.
+     *
+     * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
+     */
+    public MasterApi(ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+        Wiring wiring = new Wiring(ports);
+        ApiRouter router = wiring.door();
+        Function<ApiRequest, ApiResponse> handler =
+                request -> {
+                    ApiResponse response = router.apply(request);
+                    wiring.exporter.answered(response.status());
+                    return response;
+                };
+        TaskRunner tasks = ports.machine().tasks();
+        server = EmbeddedHttpServer.start(listen, handler, ports.machine().clock(), tasks);
+        local = socket.flatMap(path -> listenLocally(path, handler, ports.machine()));
+        backgroundTasks =
+                List.of(
+                        wiring.mirror().start(tasks),
+                        wiring.linkedClusters.startPolling(tasks),
+                        wiring.failedLogins.start(tasks));
+    }
+
+    private static Optional<EmbeddedHttpServer> listenLocally(
+            Path socket, Function<ApiRequest, ApiResponse> handler, ApiDependencies.Machine machine) {
+        try {
+            return Optional.of(EmbeddedHttpServer.start(socket, handler, machine.tasks()));
+        } catch (IOException e) {
+            LOG.info("Local commands use HTTPS, which is slower: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Returns all endpoints, as listed in the OpenAPI document. */
+    public static List<ApiEndpoint> endpoints(ApiDependencies ports) {
+        return new Wiring(ports).endpoints();
+    }
+
+    /** The port that it listens on. */
+    public int port() {
+        return server.port();
+    }
+
+    /** Closes the connections of removed nodes; see {@link EmbeddedHttpServer#disconnectNodes}. */
+    public void disconnectNodes(Predicate<String> gone) {
+        server.disconnectNodes(gone);
+    }
+
+    @Override
+    public void close() {
+        backgroundTasks.forEach(TaskRunner.Cancel::cancel);
+        local.ifPresent(EmbeddedHttpServer::close);
+        server.close();
+    }
+
+    /** Constructs the endpoints and their shared components. */
+    private static final class Wiring {
+        private final ApiDependencies ports;
+        private final StoreReader reader;
+        private final LiveState live;
+        private final CommandExecutor executor;
+        private final ListHandler lists;
+        private final RequestAuthenticator authenticator;
+        private final MasterMetricsExporter exporter;
+        private final JoinCommandFormatter formatter;
+        private final ActiveMasterForwarder forwarder;
+        private final LinkedClusterWiring linkedClusters;
+        private final FailedLoginAudit failedLogins;
+
+        Wiring(ApiDependencies ports) {
+            this.ports = ports;
+            ApiDependencies.Machine machine = ports.machine();
+            ApiDependencies.State state = ports.state();
+            ResourceCache cache = state.cache();
+            this.reader = new StoreReader(state.store(), cache, machine.clock());
+            this.linkedClusters = new LinkedClusterWiring(ports, reader);
+            this.live =
+                    new LiveState(
+                            state.metrics(),
+                            state.quorum(),
+                            state.store().leadership(),
+                            new ResourceViews(linkedClusters.sights()),
+                            () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
+            CommandRunner commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
+            this.executor = new CommandExecutor(reader, live, commands);
+            this.authenticator = new RequestAuthenticator(machine.time(), ports.trust().root());
+            this.lists =
+                    new ListHandler(
+                            executor,
+                            new WatchStreams(
+                                    state.store(), reader, live, linkedClusters.sights(), machine.clock()),
+                            authenticator);
+            this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
+            this.exporter = new MasterMetricsExporter(reader, live);
+            this.forwarder = ports.outside().forwarder().apply(reader);
+            this.formatter =
+                    new JoinCommandFormatter(
+                            ports.trust().authorities(), ports.trust().serverPin(), ports.self());
+        }
+
+        MetricsMirror mirror() {
+            return new MetricsMirror(
+                    forwarder, live.leadership(), live.metrics(), ports.machine().ids());
+        }
+
+        ApiRouter door() {
+            ApiRouter.Delegates delegates =
+                    new ApiRouter.Delegates(
+                            live.leadership(),
+                            forwarder,
+                            linkedClusters.forwarder(),
+                            new ConsoleAssetHandler("/console/"));
+            return new ApiRouter(endpoints(), authenticator, reader, delegates, ports.machine().ids());
+        }
+
+        List<ApiEndpoint> endpoints() {
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(new ClusterEndpoints(executor, lists).endpoints());
+            StackEffectHandler clouds =
+                    new StackEffectHandler(
+                            new StackReconciler(ports.machine().clock()), ports.trust().seals()::open);
+            ElasticClusterHandler elastic =
+                    new ElasticClusterHandler(executor, ports.trust().seals(), clouds, ports.machine().ids());
+            all.addAll(
+                    new FleetEndpoints(executor, linkedClusters.linking(executor), connecting(), elastic)
+                            .endpoints());
+            all.addAll(mail().endpoints());
+            all.addAll(webhook().endpoints());
+            all.addAll(address().endpoints());
+            all.addAll(fleet());
+            all.addAll(vpn());
+            all.addAll(instances(clouds));
+            all.addAll(accounts());
+            all.addAll(
+                    new SystemEndpoints(
+                                    reader,
+                                    live,
+                                    exporter,
+                                    ports.outside().packages(),
+                                    () -> formatter.here(reader.local()))
+                            .endpoints());
+            all.addAll(new EpochEndpoint(ports.self(), reader, live).endpoints());
+            all.add(OpenApiEndpoint.create());
+            return List.copyOf(all);
+        }
+
+        private SshConnectHandler connecting() {
+            return new SshConnectHandler(executor, ports.outside().provisioner(), ports.machine().ids());
+        }
+
+        private MailEndpoints mail() {
+            ApiDependencies.Machine machine = ports.machine();
+            StoreSealer seals = ports.trust().seals();
+            EmailSender sender = new EmailSender(seals::open, machine.tasks(), MAIL_TESTED_WITHIN);
+            return new MailEndpoints(executor, seals, sender, machine.time());
+        }
+
+        private WebhookEndpoints webhook() {
+            StoreSealer seals = ports.trust().seals();
+            WebhookSender webhookSender = new WebhookSender(seals::open, ports.machine().clock());
+            return new WebhookEndpoints(executor, seals, webhookSender, ports.machine().time());
+        }
+
+        private AddressEndpoints address() {
+            StoreSealer seals = ports.trust().seals();
+            return new AddressEndpoints(
+                    executor,
+                    seals,
+                    ports.outside().host(),
+                    new DnsPublisher(seals::open),
+                    ports.outside().dnsPorts());
+        }
+
+        private List<ApiEndpoint> fleet() {
+            ApiDependencies.Machine machine = ports.machine();
+            ApiDependencies.External external = ports.outside();
+            NodeCredentialIssuer issuer =
+                    new NodeCredentialIssuer(
+                            ports.trust().keys(),
+                            ports.trust().authorities(),
+                            ports.trust().masters(),
+                            machine.time(),
+                            machine.ids());
+            LeadershipTransferHandler transfer =
+                    new LeadershipTransferHandler(executor, live.quorum(), ports.trust().seals(), machine.ids());
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(new NodeEndpoints(executor, lists, connecting(), transfer).endpoints());
+            all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
+            MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
+            all.addAll(masters.endpoints());
+            all.addAll(
+                    new StatusEndpoint(executor, masters, machine.tasks(), machine.clock())
+                            .endpoints());
+            all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
+            all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());
+            DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
+            all.addAll(
+                    new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids())
+                            .endpoints());
+            all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
+            all.addAll(new ConfirmationEndpoints(executor, ports.trust().seals()).endpoints());
+            BackupLister files = new BackupLister(new BackupTargetResolver(machine.clock()), ports.trust().seals());
+            all.addAll(
+                    new BackupEndpoints(executor, files, ports.trust().seals(), machine.ids())
+                            .endpoints());
+            all.addAll(
+                    new CertificateEndpoints(
+                                    executor,
+                                    ports.trust().authorities(),
+                                    machine.time(),
+                                    machine.ids())
+                            .endpoints());
+            all.addAll(new OverviewEndpoints(executor).endpoints());
+            return all;
+        }
+
+        private List<ApiEndpoint> vpn() {
+            ApiDependencies.Trust trust = ports.trust();
+            ApiDependencies.Machine machine = ports.machine();
+            SubscriptionService subscriptions =
+                    new SubscriptionService(
+                            ports.state().store()::view,
+                            trust.seals()::open,
+                            machine.time(),
+                            new RoutingSnapshotCache(live.metrics(), machine.clock(), ports.self()));
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(
+                    new InboundEndpoints(
+                                    executor,
+                                    lists,
+                                    trust.seals(),
+                                    ports.machine().ids(),
+                                    ports.outside().probe())
+                            .endpoints());
+            all.addAll(new RouteEndpoints(executor, lists).endpoints());
+            all.addAll(new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
+            all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
+            var relay =
+                    new SubscriptionRelayEndpoints(
+                            reader, subscriptions, trust.keys(), machine.time(), machine.ids());
+            all.addAll(relay.endpoints());
+            return all;
+        }
+
+        private List<ApiEndpoint> instances(StackEffectHandler clouds) {
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(
+                    new ImageEndpoints(
+                                    executor,
+                                    lists,
+                                    ports.machine().images(),
+                                    ports.outside().provisioner(),
+                                    ports.machine().ids())
+                            .endpoints());
+            all.addAll(new InstanceDependencyEndpoints(executor, lists).endpoints());
+            all.addAll(
+                    new DomainEndpoints(
+                                    executor,
+                                    ports.trust().seals(),
+                                    ports.machine().time(),
+                                    ports.machine().ids())
+                            .endpoints());
+            all.addAll(
+                    new CloudEndpoints(
+                                    executor,
+                                    lists,
+                                    ports.trust().seals(),
+                                    clouds,
+                                    ports.machine().ids())
+                            .endpoints());
+            all.addAll(new LoadBalancerEndpoints(executor, lists).endpoints());
+            all.addAll(new InstanceEndpoints(executor, lists, ports.trust().seals()).endpoints());
+            all.addAll(
+                    new InstanceConsoleEndpoints(executor, ports.outside().broker(), ports.machine().ids())
+                            .endpoints());
+            return all;
+        }
+
+        private List<ApiEndpoint> accounts() {
+            ApiDependencies.Machine machine = ports.machine();
+            LoginService logins =
+                    new LoginService(
+                            reader,
+                            ports.trust().passwords(),
+                            new LoginThrottle(machine.clock()),
+                            new PasswordHashingPool(machine.tasks()::executeHeavy),
+                            failedLogins,
+                            ports.outside().loggedIn());
+            List<ApiEndpoint> all = new ArrayList<>();
+            all.addAll(
+                    new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret))
+                            .endpoints());
+            all.addAll(new AccountEndpoints(executor, lists, logins, machine.ids()).endpoints());
+            return all;
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.covey.master.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.AcmeSettings;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ClusterStatus.State;
+import dev.covey.model.HostPort;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Type;
+import dev.covey.runtime.clustertime.ClockJump;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.quorum.VotingRole;
+import dev.covey.runtime.resource.ResourceSeeder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterControllerTest {
+    private List<String> voters = List.of("m1");
+    private Optional<ClockJump> jump = Optional.empty();
+    private final EngineFixture bench =
+            new EngineFixture(
+                    new ClusterController(
+                            new LeaderHealth() {
+                                @Override
+                                public QuorumView quorum() {
+                                    return group();
+                                }
+
+                                @Override
+                                public Optional<ClockJump> jump() {
+                                    return jump;
+                                }
+                            }));
+
+    private QuorumView group() {
+        List<QuorumMember> members =
+                Stream.of("m1", "m2", "m3")
+                        .map(
+                                id ->
+                                        new QuorumMember(
+                                                PeerSpec.of(id, new HostPort("h", 1)),
+                                                voters.contains(id) ? VotingRole.VOTER : VotingRole.LEARNER,
+                                                false,
+                                                OptionalLong.empty(),
+                                                Optional.empty()))
+                        .toList();
+        return new QuorumView("m1", Optional.of("m1"), 1, 1, 1, members, false);
+    }
+
+    @BeforeEach
+    void aClusterWithOneMaster() {
+        bench.seed.cluster("c").node("m1", NodeRole.MASTER);
+        bench.settle();
+    }
+
+    private void node(String id, NodeStatus.State state) {
+        bench.seed.status(Kind.NODE, id, new NodeStatus(state, Instant.EPOCH, "", "", List.of()));
+        bench.settle();
+    }
+
+    private ClusterStatus status() {
+        return bench.resources().require(Type.OWN_CLUSTER, "c").status().orElseThrow();
+    }
+
+    private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
+        bench.seed.status(
+                Kind.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
+        bench.settle();
+    }
+
+    @Test
+    void aWithdrawnInboundDegradesItAndASuspectOneIsAWarning() {
+        node("m1", NodeStatus.State.READY);
+        bench.seed.inbound("i1", "m1", "");
+        inbound(InboundStatus.State.UNAVAILABLE, InboundStatus.Reason.UNREACHABLE);
+        assertThat(status().state()).isEqualTo(State.DEGRADED);
+        assertThat(status().why()).isEqualTo("Inbound 'i1' is not offered to users. Cause.");
+        inbound(InboundStatus.State.ACTIVE, InboundStatus.Reason.SUSPECT);
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+        assertThat(status().warnings())
+                .containsExactly("Inbound 'i1' is possibly unreachable. Cause.");
+    }
+
+    @Test
+    void it_is_provisioning_until_a_node_is_ready_and_degraded_while_one_is_lost() {
+        assertThat(status().state()).isEqualTo(State.PROVISIONING);
+
+        node("m1", NodeStatus.State.READY);
+        assertThat(status()).isEqualTo(new ClusterStatus(State.ACTIVE, "", List.of()));
+
+        bench.seed.node("w1", NodeRole.WORKER);
+        node("w1", NodeStatus.State.LOST);
+        assertThat(status().state()).isEqualTo(State.DEGRADED);
+        assertThat(status().why()).isEqualTo("Node 'w1' is lost.");
+
+        bench.seed.node("w2", NodeRole.WORKER);
+        node("w2", NodeStatus.State.LOST);
+        assertThat(status().why()).isEqualTo("2 nodes are lost.");
+    }
+
+    @Test
+    void a_second_master_without_a_vote_and_an_even_number_of_votes_are_warned_of() {
+        node("m1", NodeStatus.State.READY);
+        bench.seed.node("m2", NodeRole.MASTER);
+        bench.settle();
+        assertThat(status().warnings()).singleElement().asString().contains("stands by");
+
+        voters = List.of("m1", "m2");
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(status().warnings()).singleElement().asString().contains("even number");
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+    }
+
+    @Test
+    void a_witness_beside_a_single_master_waits_for_a_second_one() {
+        node("m1", NodeStatus.State.READY);
+        bench.seed.node("v1", NodeRole.WITNESS);
+        bench.settle();
+        assertThat(status().warnings()).singleElement().asString().contains("add a second master");
+    }
+
+    @Test
+    void a_zone_that_holds_the_majority_and_a_master_that_is_lost_are_warned_of() {
+        voters = List.of("m1", "m2", "m3");
+        bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER);
+        for (String master : voters) {
+            zone(master, master.equals("m3") ? "b" : "a");
+            node(master, NodeStatus.State.READY);
+        }
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(status().warnings())
+                .containsExactly("2 of 3 votes are in zone 'a': losing that zone loses quorum.");
+
+        zone("m2", "c");
+        bench.settle();
+        assertThat(status().warnings()).isEmpty();
+
+        node("m2", NodeStatus.State.LOST);
+        assertThat(status().warnings())
+                .containsExactly(
+                        "2 of 3 votes are available: the cluster survives no further loss.");
+    }
+
+    private void zone(String node, String zone) {
+        bench.seed.change(
+                Type.NODE,
+                node,
+                was ->
+                        new NodeSpec(
+                                was.roles(),
+                                zone,
+                                was.links(),
+                                was.publicAddress(),
+                                was.ports(),
+                                was.keyPin(),
+                                was.availability(),
+                                was.coefficientMilli()));
+    }
+
+    @Test
+    void a_clock_that_is_not_followed_degrades_the_cluster_and_is_written_once() {
+        node("m1", NodeStatus.State.READY);
+        Instant now = bench.clock.instant();
+        jump = Optional.of(new ClockJump(now, now, "stepped by 24 h"));
+        bench.pass(Duration.ofSeconds(6));
+        long before = bench.store.view().revision();
+        jump = Optional.of(new ClockJump(now, now, "stepped by 25 h"));
+        bench.pass(Duration.ofSeconds(60));
+
+        assertThat(status().state()).isEqualTo(State.DEGRADED);
+        assertThat(status().warnings()).singleElement().asString().contains("24 h");
+        assertThat(bench.store.view().revision()).isEqualTo(before);
+
+        jump = Optional.empty();
+        bench.pass(Duration.ofSeconds(6));
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+    }
+
+    @Test
+    void a_backup_that_failed_and_one_that_is_missing_for_long_are_warned_of() {
+        Instant since = bench.clock.instant();
+        BackupSchedule daily =
+                new BackupSchedule(since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
+        bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
+        bench.seed.status(
+                Kind.OPERATION,
+                "o",
+                new OperationStatus(
+                        OperationStatus.State.FAILED, 1, List.of(), List.of(), "No room."));
+        bench.pass(Duration.ofSeconds(10));
+        assertThat(status().warnings()).contains("The last backup failed. No room.");
+        assertThat(bench.resources().list(Type.EVENT))
+                .anyMatch(event -> event.spec().text().contains("No room."));
+        bench.clock.advance(Duration.ofHours(49));
+        bench.pass(Duration.ofSeconds(10));
+        assertThat(status().warnings())
+                .contains(
+                        "No backup has succeeded since %s."
+                                .formatted(since.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    @Test
+    void an_order_of_a_certificate_that_failed_is_warned_of_until_nobody_wants_one() {
+        AcmeSettings settings =
+                new AcmeSettings("https://ca.example/dir", "", bench.clock.instant());
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
+        bench.seed.create("o", OperationSpec.of(AcmeSettings.OPERATION, "m1", "x", Map.of()));
+        bench.seed.status(
+                Kind.OPERATION,
+                "o",
+                new OperationStatus(
+                        OperationStatus.State.FAILED, 1, List.of(), List.of(), "Port 80 is shut."));
+        bench.pass(Duration.ofSeconds(10));
+        String warning = "The last order of a public certificate failed. Port 80 is shut.";
+        assertThat(status().warnings()).contains(warning);
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.empty()));
+        bench.pass(Duration.ofSeconds(10));
+        assertThat(status().warnings()).doesNotContain(warning);
+    }
+}

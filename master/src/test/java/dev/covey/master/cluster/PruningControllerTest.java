@@ -1,0 +1,145 @@
+package dev.covey.master.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.model.AuditSpec;
+import dev.covey.model.EventSpec;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodeRole;
+import dev.covey.model.SessionSpec;
+import dev.covey.model.TokenSpec;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.store.StoreTransaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PruningControllerTest {
+    private final EngineFixture bench = new EngineFixture(new PruningController());
+    private final SeededIdGenerator ids = new SeededIdGenerator(3);
+
+    private void event(Instant at) {
+        EventSpec event = new EventSpec(EventSpec.Severity.NOTICE, "test", "", "a test");
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).event(TimeOrderedIds.id(at, ids), at, event));
+    }
+
+    @Test
+    void events_that_are_too_old_or_too_many_go() {
+        Instant now = bench.clock.instant();
+        for (int i = 0; i < 40; i++) {
+            event(now.minus(Duration.ofDays(31)).plusSeconds(i));
+        }
+        for (int i = 0; i < 2_010; i++) {
+            event(now.minusSeconds(3000 - i));
+        }
+        bench.pass(Duration.ofMinutes(2));
+
+        assertThat(bench.store.view().list("r/event/")).hasSize(2_000);
+    }
+
+    @Test
+    void audit_lines_go_however_steadily_others_come() {
+        Instant now = bench.clock.instant();
+        for (int i = 0; i < 90; i++) {
+            bench.seed.commit(audit(now.minus(Duration.ofDays(401)).plusSeconds(i)));
+        }
+        for (int i = 0; i < 5; i++) {
+            bench.cluster.hold();
+            TransactionBuilder line = audit(bench.clock.instant());
+            var written =
+                    bench.store.commit(
+                            StoreTransaction.of(line.conditions(), line.changes(), "ada", "a test"));
+            bench.pass(Duration.ofMinutes(1));
+            bench.cluster.release();
+            assertThat(written).isDone();
+        }
+        bench.settle();
+
+        assertThat(bench.store.view().list("r/audit/")).hasSize(5);
+    }
+
+    @Test
+    void failed_logins_displace_only_each_other() {
+        Instant now = bench.clock.instant();
+        bench.seed.commit(audit(now.minusSeconds(1)));
+        AuditSpec line = new AuditSpec("network:192.0.2.1", "session.fail", "", "");
+        for (int i = 0; i < 2_010; i++) {
+            String id = TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX;
+            bench.seed.commit(new TransactionBuilder(bench.store.view()).audit(id, now, line));
+        }
+        bench.pass(Duration.ofMinutes(2));
+
+        assertThat(bench.resources().list(Type.AUDIT))
+                .hasSize(2_001)
+                .anyMatch(kept -> kept.spec().actor().equals("ada"));
+    }
+
+    private TransactionBuilder audit(Instant at) {
+        AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
+        return new TransactionBuilder(bench.store.view()).audit(TimeOrderedIds.id(at, ids), at, line);
+    }
+
+    @Test
+    void sessions_go_when_they_expire_and_tokens_and_join_strings_a_day_later() {
+        Instant soon = bench.clock.instant().plusSeconds(60);
+        bench.seed.create("s", new SessionSpec("a", "hash", soon));
+        bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
+        bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
+        bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
+        bench.pass(Duration.ofMinutes(3));
+        assertThat(bench.resources().get(Type.SESSION, "s")).isEmpty();
+        assertThat(bench.resources().get(Type.TOKEN, "t")).isPresent();
+
+        bench.clock.advance(Duration.ofDays(1));
+        bench.pass(Duration.ofMinutes(7));
+
+        assertThat(bench.resources().list(Type.TOKEN))
+                .extracting(t -> t.id())
+                .containsExactly("ever");
+        assertThat(bench.store.view().list("x/token/")).isEmpty();
+        assertThat(bench.resources().list(Type.JOIN_STRING)).isEmpty();
+    }
+
+    @Test
+    void ended_operations_go_after_a_month_and_those_that_run_stay() {
+        operation("old", OperationStatus.State.FAILED);
+        operation("running", OperationStatus.State.RUNNING);
+        bench.clock.advance(Duration.ofDays(31));
+        bench.pass(Duration.ofMinutes(7));
+
+        assertThat(bench.resources().list(Type.OPERATION))
+                .extracting(o -> o.id())
+                .containsExactly("running");
+        assertThat(bench.store.view().get("s/operation/old")).isEmpty();
+        assertThat(bench.store.view().get("n/operation/old")).isEmpty();
+    }
+
+    private void operation(String id, OperationStatus.State state) {
+        bench.seed.create(id, OperationSpec.of("t", "", "a", Map.of()));
+        bench.seed.status(
+                Kind.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
+    }
+
+    @Test
+    void a_cluster_with_nothing_to_prune_is_left_in_peace() {
+        event(bench.clock.instant());
+        long before = bench.store.view().revision();
+        bench.pass(Duration.ofMinutes(30));
+
+        assertThat(bench.store.view().revision()).isEqualTo(before);
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of one controller. */
-@NullMarked
-package dev.covey.master.control.cluster;
-
-import org.jspecify.annotations.NullMarked;

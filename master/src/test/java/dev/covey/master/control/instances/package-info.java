@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.master.control.instances;
-
-import org.jspecify.annotations.NullMarked;

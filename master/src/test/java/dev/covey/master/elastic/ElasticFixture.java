@@ -1,0 +1,371 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.instances.FailureHistoryController;
+import dev.covey.master.instances.InstancesController;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.elastic.state.ObservedBalancer.Health;
+import dev.covey.master.instances.ObservedInstance;
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.model.BalancerDrain.Phase;
+import dev.covey.model.ClientPolicy;
+import dev.covey.model.ContainerSpec;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.ElasticSpec.ListenerSpec;
+import dev.covey.model.ElasticSpec.Rollout;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.NodeRole;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * An elastic cluster with workers that do in no time what they are told, except for instances of
+ * the image "broken", which never answer.
+ */
+final class ElasticFixture {
+
+    static final String WEB = "web";
+    private static final long GIBIBYTE = 1L << 30;
+
+    final Set<String> lost = new HashSet<>();
+
+    /** What a load balancer reports once it is told to close. */
+    String closingState = "draining";
+
+    /** Lost workers whose instances still serve. */
+    final Set<String> agentless = new HashSet<>();
+
+    /** Workers that cannot start containers. */
+    final Set<String> unstartable = new HashSet<>();
+
+    /** Workers whose instances run, but cannot be reached. */
+    final Set<String> firewalled = new HashSet<>();
+
+    /** How many processors' worth of work there is. */
+    double work;
+
+    /** For what share of the time work waits in an instance, by its id. */
+    final Map<String, Double> waits = new HashMap<>();
+
+    private final Map<String, Long> beats = new HashMap<>();
+    final EngineFixture bench =
+            new EngineFixture(
+                    new InstancesController(liveness()),
+                    new FailureHistoryController(),
+                    new ElasticController(loads()));
+
+    ElasticFixture(int workers) {
+        this(workers, 1);
+    }
+
+    /** Workers have 16 GiB each, and an instance needs the given amount. */
+    ElasticFixture(int workers, int gibibytes) {
+        for (String image : List.of("one", "two", "broken")) {
+            bench.seed.create(image, new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+        }
+        bench.seed.create("small", new FlavorSpec(1000, gibibytes * GIBIBYTE, 0));
+        for (int i = 1; i <= workers; i++) {
+            worker("w" + i);
+        }
+    }
+
+    private void worker(String id) {
+        bench.seed.node(id, NodeRole.WORKER);
+        bench.seed.status(
+                Kind.NODE,
+                id,
+                new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+        put(
+                new ObservedNode(
+                                "1",
+                                List.of(),
+                                Optional.of(
+                                        new ObservedNode.Capacity(
+                                                4000,
+                                                16 * GIBIBYTE,
+                                                GIBIBYTE,
+                                                true,
+                                                true,
+                                                true,
+                                                "A".repeat(43) + "=")))
+                        .put(id));
+    }
+
+    private void put(RowMutation mutation) {
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
+    }
+
+    /** Makes the cluster. */
+    ElasticFixture with(int least, int most, String image, Rollout rollout) {
+        bench.seed.create(WEB, new ElasticClusterSpec(spec(1, least, most, image, rollout)));
+        return this;
+    }
+
+    /** A worker is not heard from any more. */
+    void lose(String worker) {
+        lost.add(worker);
+        bench.seed.status(
+                Kind.NODE,
+                worker,
+                new NodeStatus(NodeStatus.State.LOST, bench.clock.instant(), "", "1", List.of()));
+    }
+
+    /** A lost worker is heard from again. */
+    void restore(String worker) {
+        lost.remove(worker);
+        bench.seed.status(
+                Kind.NODE,
+                worker,
+                new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+    }
+
+    /** Puts the workers, in order, into these zones. */
+    ElasticFixture zones(List<String> zones) {
+        for (int i = 0; i < zones.size(); i++) {
+            String zone = zones.get(i);
+            bench.seed.change(
+                    Type.NODE,
+                    "w" + (i + 1),
+                    n ->
+                            new NodeSpec(
+                                    n.roles(),
+                                    zone,
+                                    n.links(),
+                                    n.publicAddress(),
+                                    n.ports(),
+                                    n.keyPin(),
+                                    n.availability(),
+                                    n.coefficientMilli()));
+        }
+        return this;
+    }
+
+    /** The worker of each instance, by instance name. */
+    Map<String, String> placement() {
+        return instances().stream()
+                .filter(i -> i.spec().owner().isPresent())
+                .collect(
+                        Collectors.toMap(
+                                Resource::name,
+                                i -> i.status().map(InstanceStatus::node).orElse("")));
+    }
+
+    ElasticSpec wanted() {
+        return bench.resources().require(Type.CLUSTER, WEB).spec().elastic().orElseThrow();
+    }
+
+    /** Has it have another number of instances. */
+    void resize(int size) {
+        var cluster = bench.resources().require(Type.CLUSTER, WEB);
+        ElasticSpec was = cluster.spec().elastic().orElseThrow();
+        ElasticSpec now =
+                new ElasticSpec(
+                        was.member(),
+                        was.version(),
+                        new ScalingPolicy(size, size, 0.7, 0.2),
+                        was.entrance(),
+                        was.rollout());
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+    }
+
+    /** Has it made of another image. */
+    void change(String image, Rollout rollout) {
+        var cluster = bench.resources().require(Type.CLUSTER, WEB);
+        ElasticSpec was = cluster.spec().elastic().orElseThrow();
+        ElasticSpec now =
+                spec(
+                        Math.max(was.version(), state().refused()) + 1,
+                        was.scale().least(),
+                        was.scale().most(),
+                        image,
+                        rollout);
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+    }
+
+    private static ElasticSpec spec(
+            int version, int least, int most, String image, Rollout rollout) {
+        InstanceSpec member =
+                new ContainerSpec(
+                        image,
+                        "small",
+                        true,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        InstanceSpec.Placement.NONE,
+                        InstanceClass.REPLICA,
+                        LaunchSettings.NONE);
+        return new ElasticSpec(
+                member,
+                version,
+                new ScalingPolicy(least, most, 0.7, 0.2),
+                new ListenerSpec(
+                        OptionalInt.of(80),
+                        OptionalInt.of(8080),
+                        ListenerSpec.Protocol.HTTP,
+                        "",
+                        443,
+                        false,
+                        30,
+                        ClientPolicy.DEFAULT),
+                rollout);
+    }
+
+    /** Lets time pass, and looks at what is each second. */
+    ElasticFixture pass(int seconds, Runnable check) {
+        for (int i = 0; i < seconds; i++) {
+            play();
+            bench.pass(Duration.ofSeconds(1));
+            check.run();
+        }
+        return this;
+    }
+
+    /** Lets time pass. */
+    ElasticFixture pass(int seconds) {
+        return pass(seconds, () -> {});
+    }
+
+    private void play() {
+        for (Resource<InstanceSpec, InstanceStatus> instance : instances()) {
+            String node = instance.status().map(InstanceStatus::node).orElse("");
+            if (!node.isEmpty() && !lost.contains(node)) {
+                String state = unstartable.contains(node) ? "unstartable" : "active";
+                put(new ObservedInstance(node, state, "").put(instance.id()));
+            }
+        }
+        for (var balancer : bench.resources().list(Type.LOAD_BALANCER)) {
+            if (!lost.contains(balancer.spec().node())) {
+                Map<String, Health> members = new HashMap<>();
+                balancer.spec()
+                        .members()
+                        .forEach(m -> members.put(m.instance(), health(m.instance(), m.leaving())));
+                put(
+                        new ObservedBalancer(
+                                        balancer.spec().node(),
+                                        balancer.spec().isIn(Phase.CLOSING)
+                                                ? closingState
+                                                : "active",
+                                        "",
+                                        members)
+                                .put(balancer.id()));
+            }
+        }
+        bench.settle();
+    }
+
+    private Health health(String instance, boolean leaving) {
+        boolean up =
+                bench.resources()
+                        .get(Type.INSTANCE, instance)
+                        .filter(i -> !i.spec().image().equals("broken"))
+                        .flatMap(Resource::status)
+                        .filter(s -> !lost.contains(s.node()) || agentless.contains(s.node()))
+                        .filter(s -> !unstartable.contains(s.node()))
+                        .filter(s -> !firewalled.contains(s.node()))
+                        .isPresent();
+        if (!up) {
+            return Health.DOWN;
+        }
+        return leaving ? Health.IDLE : Health.UP;
+    }
+
+    List<Resource<InstanceSpec, InstanceStatus>> instances() {
+        return bench.resources().list(Type.INSTANCE);
+    }
+
+    /** How many of its instances run an image. */
+    long running(String image) {
+        return instances().stream().filter(i -> i.spec().image().equals(image)).count();
+    }
+
+    ElasticState state() {
+        return ElasticState.of(bench.store.view(), WEB).orElseThrow();
+    }
+
+    private InstanceLoadSource loads() {
+        return new InstanceLoadSource() {
+            @Override
+            public List<Point> of(String node, String instance, ScalingPolicy.Metric metric) {
+                return load(node);
+            }
+
+            @Override
+            public List<Point> waiting(String node, String instance) {
+                return waits.containsKey(instance)
+                        ? load(node).stream()
+                                .map(
+                                        point ->
+                                                new Point(
+                                                        point.at(),
+                                                        waits.getOrDefault(instance, 0.0)))
+                                .toList()
+                        : List.of();
+            }
+        };
+    }
+
+    private List<InstanceLoadSource.Point> load(String node) {
+        double share = Math.min(1, work / Math.max(1, state().answering()));
+        return lost.contains(node) || work == 0
+                ? List.of()
+                : IntStream.rangeClosed(0, 120)
+                        .mapToObj(i -> bench.clock.instant().minusSeconds(600 - 5L * i))
+                        .map(at -> new InstanceLoadSource.Point(at, share))
+                        .toList();
+    }
+
+    /** Workers are heard from as long as they are not lost. */
+    private NodeLiveness liveness() {
+        return new NodeLiveness() {
+            @Override
+            public long since() {
+                return 0;
+            }
+
+            @Override
+            public Optional<Long> lastHeard(String node) {
+                if (!lost.contains(node)) {
+                    beats.put(node, bench.clock.nanos());
+                }
+                return Optional.ofNullable(beats.get(node));
+            }
+
+            @Override
+            public Optional<Long> lastTwoWayContact(String node) {
+                return lastHeard(node);
+            }
+
+            @Override
+            public Optional<Duration> clockOffset(String node) {
+                return Optional.empty();
+            }
+        };
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.master.fleet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.covey.master.platform.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.platform.metrics.NodeMetrics.Beat;
+import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ClusterMetricsTest {
+    private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final ClusterMetrics metrics = new ClusterMetrics();
+
+    private static Beat beat(String node, long second, String inbound, Long... users) {
+        NodeMetrics figures =
+                new NodeMetrics(
+                        node,
+                        0.5,
+                        1,
+                        2,
+                        3,
+                        4,
+                        5,
+                        6,
+                        users.length,
+                        START.plusSeconds(second),
+                        Optional.empty(),
+                        List.of(new InboundMetrics(inbound, users.length, 7)),
+                        List.of(),
+                        List.of(),
+                        List.of());
+        return new Beat(figures, Set.of(users));
+    }
+
+    @Test
+    void the_latest_figures_replace_those_before() {
+        metrics.update(beat("a", 0, "i1", 1L));
+        metrics.update(beat("a", 1, "i2", 2L, 3L));
+
+        assertThat(metrics.latest("a")).map(NodeMetrics::online).contains(2);
+        assertThat(metrics.inbound("i1")).isEmpty();
+        assertThat(metrics.inbound("i2")).map(InboundMetrics::online).contains(2);
+    }
+
+    @Test
+    void a_user_on_two_nodes_is_online_once() {
+        metrics.update(beat("a", 0, "i1", 1L, 2L));
+        metrics.update(beat("b", 0, "i2", 2L, 3L));
+
+        assertThat(metrics.online()).containsExactlyInAnyOrder(1L, 2L, 3L);
+    }
+
+    @Test
+    void the_history_has_a_point_every_five_seconds_and_a_bound() {
+        for (int second = 0; second < 2000; second++) {
+            metrics.update(beat("a", second, "i1"));
+        }
+
+        assertThat(metrics.history("a")).hasSize(120);
+        assertThat(metrics.history("a").getLast().at()).isEqualTo(START.plusSeconds(1995));
+    }
+
+    @Test
+    void a_node_that_is_gone_has_no_figures() {
+        metrics.update(beat("a", 0, "i1", 1L));
+        metrics.remove("a");
+
+        assertThat(metrics.latest()).isEmpty();
+        assertThat(metrics.online()).isEmpty();
+        assertThat(metrics.inbound("i1")).isEmpty();
+    }
+}

@@ -1,0 +1,230 @@
+package dev.covey.master.platform.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.FakeClock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The limits of an HTTPS listener. The server's clock stands still unless a test moves it. */
+@Timeout(60)
+final class HttpLimitsTest {
+
+    private static final int ROOM = 32;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final HttpLimits BOUNDS =
+            new HttpLimits(
+                    ROOM,
+                    16 << 10,
+                    8,
+                    PATIENCE.multipliedBy(10),
+                    PATIENCE.multipliedBy(10),
+                    PATIENCE);
+
+    private final TestTls tls = new TestTls();
+    private final FakeClock clock = new FakeClock();
+    private final TaskRunner tasks = new TaskRunner("crowd");
+    private final EmbeddedHttpServer server =
+            EmbeddedHttpServer.start(
+                    new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
+                    this::answer,
+                    clock,
+                    tasks);
+    private final CountDownLatch finish = new CountDownLatch(1);
+    private final List<Socket> opened = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws IOException {
+        for (Socket socket : opened) {
+            socket.close();
+        }
+        server.close();
+        tasks.close();
+    }
+
+    private Socket silent(int host) throws IOException {
+        InetAddress from = InetAddress.ofLiteral("127.0.1." + host);
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port(), from, 0);
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setTcpNoDelay(true);
+        opened.add(socket);
+        return socket;
+    }
+
+    private Socket visitor(int host) throws IOException {
+        return tls.client(silent(host), "http/1.1");
+    }
+
+    private ApiResponse answer(ApiRequest request) {
+        if (request.target().flag("login")) {
+            request.markAuthenticated();
+        }
+        var _ = request.body();
+        if (request.target().path().equals("/")) {
+            return ApiResponse.of(200, "text/plain", bytes("well"));
+        }
+        return ApiResponse.stream(
+                "text/plain",
+                out -> {
+                    out.write(bytes("begun"));
+                    out.flush();
+                    awaitFinish();
+                    out.write(bytes("done"));
+                });
+    }
+
+    private void awaitFinish() {
+        try {
+            assertThat(finish.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static String ask(Socket socket, String path) throws IOException {
+        return send(socket, "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    }
+
+    private static String post(Socket socket, String path, int bytes) throws IOException {
+        String head = "POST " + path + " HTTP/1.1\r\nHost: a\r\nContent-Length: " + bytes;
+        return send(socket, head + "\r\n\r\n" + "x".repeat(bytes));
+    }
+
+    private static String send(Socket socket, String request) throws IOException {
+        socket.getOutputStream().write(bytes(request));
+        String head = read(socket);
+        return head.endsWith("\r\n\r\n") ? head + read(socket) : head;
+    }
+
+    private static String read(Socket socket) throws IOException {
+        byte[] answer = new byte[4096];
+        int length = socket.getInputStream().read(answer);
+        return length < 0 ? "" : new String(answer, 0, length, StandardCharsets.US_ASCII);
+    }
+
+    private static boolean ended(Socket socket) throws IOException {
+        socket.setSoTimeout(1);
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
+        } catch (SocketException | SSLException e) {
+            return true;
+        }
+    }
+
+    @Test
+    void whoSaysNothingGivesWayToWhoSpeaks() throws IOException {
+        Socket served = visitor(1);
+        assertThat(ask(served, "/begin")).contains("begun");
+        Socket first = silent(1);
+        for (int i = 0; i < ROOM * 5; i++) {
+            silent(i + 2);
+            if (i % ROOM == 0) {
+                assertThat(ask(visitor(1), "/")).startsWith("HTTP/1.1 200");
+            }
+        }
+        await("the first that said nothing is sent away")
+                .atMost(PATIENCE)
+                .until(() -> ended(first));
+        finish.countDown();
+        assertThat(read(served)).contains("done");
+    }
+
+    @Test
+    void aNetworkDisplacesOnlyItsOwnAnonymousConnections() throws IOException {
+        Socket administrator = visitor(1);
+        Socket other = visitor(2);
+        Socket first = visitor(1);
+        assertThat(List.of(ask(administrator, "/?login"), ask(other, "/"), ask(first, "/")))
+                .allMatch(answer -> answer.startsWith("HTTP/1.1 200"));
+        for (int i = 0; i < BOUNDS.perNetwork(); i++) {
+            assertThat(ask(visitor(1), "/")).startsWith("HTTP/1.1 200");
+        }
+        await().atMost(PATIENCE).until(() -> ended(first));
+        assertThat(ask(administrator, "/")).startsWith("HTTP/1.1 200");
+        assertThat(ask(other, "/")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aNetworkThatConnectsTooOftenIsRefused() throws IOException {
+        for (int i = 0; i < 200; i++) {
+            silent(1).close();
+        }
+        assertThat(read(silent(1))).isEmpty();
+        assertThat(ask(visitor(2), "/")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void onlyAnonymousRequestsUseUpTheRate() throws IOException {
+        Socket administrator = visitor(1);
+        Socket stranger = visitor(1);
+        assertThat(ask(administrator, "/?login")).startsWith("HTTP/1.1 200");
+        for (int i = 0; i < 200; i++) {
+            assertThat(post(stranger, "/", 0)).startsWith("HTTP/1.1 200");
+        }
+        assertThat(ask(stranger, "/")).startsWith("HTTP/1.1 429").contains("too_many_requests");
+        assertThat(ask(administrator, "/")).startsWith("HTTP/1.1 200");
+        assertThat(ask(visitor(2), "/")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void aStrangerMaySendLessThanAnAdministrator() throws IOException {
+        assertThat(post(visitor(1), "/?login", 40_000)).startsWith("HTTP/1.1 200");
+        assertThat(post(visitor(1), "/", 40_000)).startsWith("HTTP/1.1 413");
+        assertThatThrownBy(() -> post(visitor(1), "/", 30 << 20)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void manySmallHeaderFieldsAreRefused() throws IOException {
+        assertThat(send(visitor(1), "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(200)))
+                .startsWith("HTTP/1.1 400");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET / HTTP/1.1\r\nHo",
+                "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\n1"
+            })
+    void anUnfinishedRequestHasADeadlineButAnEventStreamHasNone(String begun) throws IOException {
+        Socket events = visitor(1);
+        assertThat(ask(events, "/events?login")).contains("begun");
+        Socket handshake = silent(1);
+        Socket slow = visitor(1);
+        slow.getOutputStream().write(bytes(begun));
+        await().atMost(PATIENCE.dividedBy(2))
+                .until(
+                        () -> {
+                            clock.advance(BOUNDS.readTimeout());
+                            return ended(slow) && ended(handshake);
+                        });
+        finish.countDown();
+        assertThat(read(events)).contains("done");
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.master.scheduler;
-
-import org.jspecify.annotations.NullMarked;

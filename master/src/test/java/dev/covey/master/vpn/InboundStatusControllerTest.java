@@ -1,0 +1,124 @@
+package dev.covey.master.vpn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.InboundStatus;
+import dev.covey.model.InboundStatus.State;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreTestDsl;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class InboundStatusControllerTest {
+    private final EngineFixture bench = new EngineFixture(new InboundStatusController());
+
+    @BeforeEach
+    void oneInboundOnOneWorker() {
+        bench.seed.node("w1", NodeRole.WORKER).inbound("i1", "w1", "");
+        node(NodeStatus.State.READY);
+    }
+
+    private void node(NodeStatus.State state) {
+        bench.seed.status(Kind.NODE, "w1", new NodeStatus(state, Instant.EPOCH, "", "", List.of()));
+        bench.settle();
+    }
+
+    private void report(long generation, boolean active, String why) {
+        ObservedInbound row = new ObservedInbound("w1", generation, active, why);
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).put(ObservedInbound.row("i1"), Json.bytes(row)));
+        bench.settle();
+    }
+
+    private InboundStatus status() {
+        return bench.resources().require(Type.INBOUND, "i1").status().orElseThrow();
+    }
+
+    private void verdict(ProbeVerdict verdict) {
+        StoreTestDsl.done(bench.store, verdict.change("i1"));
+        bench.settle();
+    }
+
+    @Test
+    void failingProbesWithdrawItWithOneAlarmUntilTheyPass() {
+        report(1, true, "");
+        verdict(ProbeVerdict.SUSPECT);
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+        verdict(ProbeVerdict.UNREACHABLE);
+        assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
+        assertThat(status().why()).startsWith("Unreachable from your servers");
+        bench.reign();
+        verdict(ProbeVerdict.MASQUERADE_DOWN);
+        assertThat(status().why()).contains("www.example.com");
+        verdict(ProbeVerdict.HEALTHY);
+        assertThat(status()).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+        assertThat(bench.resources().list(Type.EVENT))
+                .map(event -> event.spec().severity() + " " + event.spec().reason())
+                .containsExactlyInAnyOrder("ALARM inbound_unreachable", "NOTICE inbound_recovered");
+    }
+
+    @Test
+    void aLostWorkerThatStillServesShowsNoData() {
+        node(NodeStatus.State.LOST);
+        verdict(ProbeVerdict.SERVING_SILENTLY);
+        assertThat(status().why()).startsWith("No data from server");
+    }
+
+    @Test
+    void aStatusOfThePreviousVersionLoads() {
+        byte[] stored = Json.utf8("{\"state\":\"Active\",\"why\":\"\",\"observedGeneration\":1}");
+        assertThat(Json.read(stored, InboundStatus.class))
+                .isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+    }
+
+    @Test
+    void it_is_pending_until_its_worker_reports_and_then_active() {
+        assertThat(status().state()).isEqualTo(State.PENDING);
+
+        report(1, true, "");
+
+        assertThat(status()).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
+    }
+
+    @Test
+    void it_fails_with_the_reason_that_its_worker_gives_and_says_so_once() {
+        report(1, false, "port 443 is taken");
+        report(2, false, "port 443 is taken");
+
+        assertThat(status()).isEqualTo(new InboundStatus(State.FAILED, "port 443 is taken", 2));
+        assertThat(bench.resources().list(Type.EVENT)).hasSize(1);
+    }
+
+    @Test
+    void it_is_unavailable_while_its_worker_is_lost_and_back_with_it() {
+        report(1, true, "");
+        node(NodeStatus.State.LOST);
+        assertThat(status())
+                .isEqualTo(
+                        new InboundStatus(
+                                State.UNAVAILABLE,
+                                "Server unavailable.",
+                                1,
+                                Optional.of(InboundStatus.Reason.SERVER_UNAVAILABLE)));
+
+        node(NodeStatus.State.READY);
+        assertThat(status().state()).isEqualTo(State.ACTIVE);
+    }
+
+    @Test
+    void it_is_unavailable_when_its_worker_is_removed() {
+        bench.seed.delete(Type.NODE, "w1");
+        bench.settle();
+
+        assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.covey.master.vpn.subscription.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.vpn.subscription.GoldenFiles;
+import dev.covey.master.vpn.subscription.SubscriptionFixture;
+import dev.covey.master.vpn.subscription.profile.AccountSummary;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.UserStatus.State;
+import dev.covey.pki.Sha256Digests;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class SubscriptionPageTest {
+    private static final String EVIL = "<img src=x onerror=\"alert('1')\">&";
+
+    private static SubscriptionProfile profile(String text, String support, ProfileEntry... entries) {
+        AccountSummary account =
+                new AccountSummary(
+                        State.ACTIVE,
+                        500_000_000,
+                        1_000_000_000,
+                        10_000_000_000L,
+                        Optional.of(Instant.parse("2030-02-03T04:05:06Z")));
+        return new SubscriptionProfile(
+                text,
+                support,
+                new ProfileUrls("https://vpn.example/sub/TOKEN", false, List.of()),
+                text,
+                account,
+                List.of(entries));
+    }
+
+    private static ProfileEntry server(String name) {
+        InboundEndpoint endpoint = new InboundEndpoint("192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
+        return new ProfileEntry.Server(name, endpoint, SubscriptionFixture.credential(1));
+    }
+
+    @Test
+    void thePageIsAsEver() {
+        SubscriptionProfile profile = profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
+        String html = SubscriptionPage.html(profile);
+
+        GoldenFiles.assertSame("page.html", html.replaceAll(" d=\"[^\"]*\"", " d=\"…\""));
+    }
+
+    @Test
+    void thePageOfAUserWithoutServersIsAsEver() {
+        SubscriptionProfile profile = profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
+
+        GoldenFiles.assertSame("page-notice.html", SubscriptionPage.html(profile));
+    }
+
+    @Test
+    void noTextBecomesATag() {
+        String html = SubscriptionPage.html(profile(EVIL, EVIL, server(EVIL)));
+
+        assertThat(html).doesNotContain("<img").doesNotContain("onerror=\"");
+        assertThat(SubscriptionPage.html(profile(EVIL, "", new ProfileEntry.Notice(EVIL)))).doesNotContain("<img");
+    }
+
+    @Test
+    void onlyAddressesOfPagesAndLettersBecomeLinks() {
+        assertThat(SubscriptionPage.html(profile("t", "javascript:alert(1)", server("s"))))
+                .contains("Help: javascript:alert(1)")
+                .doesNotContain("href=\"javascript");
+        assertThat(SubscriptionPage.html(profile("t", "https://help.example/", server("s"))))
+                .contains("href=\"https://help.example/\"");
+    }
+
+    @Test
+    void thePolicyAllowsTheStyleOfThePageAndNothingElse() {
+        String html = SubscriptionPage.html(profile("t", "", server("s")));
+        String style = html.replaceAll("(?s).*<style>(.*)</style>.*", "$1");
+        String hash =
+                Base64.getEncoder()
+                        .encodeToString(Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(SubscriptionPage.POLICY).startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
+        assertThat(html).doesNotContain("style=").doesNotContain("<script").doesNotContain("src=");
+    }
+
+    @Test
+    void everyElementThatIsOpenedIsClosed() {
+        String html = SubscriptionPage.html(profile("t", "tg:covey", server("a"), server("b")));
+        for (String tag : List.of("main", "section", "dl", "details", "p", "a", "svg", "code")) {
+            long opened = Pattern.compile("<" + tag + "[ >]").matcher(html).results().count();
+            long closed = Pattern.compile("</" + tag + ">").matcher(html).results().count();
+            assertThat(opened).as(tag).isEqualTo(closed).isPositive();
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package dev.covey.master.wiring;
+
+import dev.covey.master.addresses.HostAddresses;
+import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.membership.ServerProvisioner;
+import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.cluster.PackageSource;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.AccessRole;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
+import dev.covey.model.SealedSecret;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.password.PasswordHasher;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.memory.MemoryStore;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.runtime.time.FakeClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** One master's API with a cluster of one node in memory. */
+public final class ApiFixture implements AutoCloseable {
+
+    /** The node and the cluster. */
+    public static final String NODE = "m1";
+
+    /** The id of the cluster. */
+    public static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
+
+    /** Root's token. */
+    public static final String ROOT = "root-token-of-the-test";
+
+    /** The password of the administrator {@code anna}. */
+    public static final String PASSWORD = "correct horse battery";
+
+    private static final PasswordHasher PASSWORDS = new PasswordHasher(IdGenerator.secure()::secret);
+    private static final String HASH = PASSWORDS.hash(PASSWORD);
+
+    /** The store behind it. */
+    public final MemoryStore store;
+
+    /** Cluster time; the monotonic clock is real. */
+    public final FakeClock time = new FakeClock();
+
+    /** Live figures. */
+    public final ClusterMetrics telemetry = new ClusterMetrics();
+
+    /** The group. */
+    public final StubQuorum quorum;
+
+    /** What was remembered for operations. */
+    public final List<ServerProvisioner.Access> remembered = new ArrayList<>();
+
+    /** Passwords that were remembered for operations. */
+    public final List<String> passwords = new ArrayList<>();
+
+    /** Who has logged in. */
+    public final List<String> loggedIn = new ArrayList<>();
+
+    /** What the next look at a masquerade site finds. */
+    public volatile SiteProbe.Finding site = SiteProbe.Finding.GOOD;
+
+    /** What the machine says of virtual IPs. */
+    public volatile HostAddresses host = HostAddresses.FIXED;
+
+    /** The masters' keys. */
+    public final MasterKeys keys;
+
+    private final IdGenerator ids = IdGenerator.secure();
+    private final TaskRunner tasks = new TaskRunner("rig");
+
+    /** What does errands on all workers. */
+    final FakeRequestWorker worker = new FakeRequestWorker();
+
+    private final Function<StoreReader, ActiveMasterForwarder> forwarder;
+    private final String self;
+    private @Nullable MasterApi api;
+
+    /** A master whose store commits at once. */
+    public ApiFixture() {
+        this(MemoryStore.single(NODE), NODE, _ -> ActiveMasterForwarder.NONE);
+        found();
+    }
+
+    /** A master of a store that may have others. */
+    public ApiFixture(MemoryStore store, String self, Function<StoreReader, ActiveMasterForwarder> forwarder) {
+        this.store = store;
+        this.self = self;
+        this.quorum = new StubQuorum(self);
+        this.forwarder = forwarder;
+        this.keys = MasterKeys.generate(CLUSTER, time.instant(), ids::secret);
+    }
+
+    /** Writes the first rows. */
+    public ApiFixture found() {
+        ResourceSeeder seed = new ResourceSeeder(store);
+        seed.cluster(CLUSTER);
+        TransactionBuilder builder = new TransactionBuilder(store.view());
+        builder.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
+        builder.create(
+                ResourceMeta.first("a1", "anna", time.instant()),
+                new AdminSpec(AccessRole.ADMIN, HASH, false));
+        builder.create(
+                ResourceMeta.first("a2", "victor", time.instant()),
+                new AdminSpec(AccessRole.VIEWER, HASH, false));
+        seed.commit(builder);
+        return this;
+    }
+
+    /** A node on loopback. */
+    public static NodeSpec node(NodeRole... roles) {
+        return new NodeSpec(
+                Set.of(roles),
+                "zone-a",
+                List.of(new NodeLink(0, "127.0.0.1", 0)),
+                "203.0.113.7",
+                NodePorts.at(NodePorts.DEFAULT_BASE),
+                ResourceSeeder.pin(NODE),
+                NodeSpec.Availability.ACTIVE,
+                1000);
+    }
+
+    /** Serves over plain HTTP on a free port. */
+    public TestApiClient start() {
+        return new TestApiClient("http://127.0.0.1:" + start(Optional.empty(), HttpLimits.PUBLIC));
+    }
+
+    /** Serves on a free port. */
+    public int start(Optional<SSLContext> tls, HttpLimits limits) {
+        MasterApi started =
+                new MasterApi(
+                        ports(),
+                        new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits),
+                        Optional.empty());
+        api = started;
+        return started.port();
+    }
+
+    /** What the API works with. */
+    public ApiDependencies ports() {
+        return new ApiDependencies(
+                self,
+                new ApiDependencies.Machine(
+                        Clock.system(),
+                        time,
+                        ids,
+                        tasks,
+                        new BlobStore(Path.of("target", "images", ids.id()))),
+                new ApiDependencies.State(store, new ResourceCache(), quorum, telemetry),
+                new ApiDependencies.Trust(
+                        seals(),
+                        PASSWORDS,
+                        () -> keys,
+                        () -> TrustBundle.of(keys.authority().certificate()),
+                        ApiFixture::masters,
+                        () -> "cGlu",
+                        new LocalRoot(ROOT, NODE, InetAddress.getLoopbackAddress())),
+                new ApiDependencies.External(
+                        provisioner(),
+                        packages(),
+                        _ -> site,
+                        forwarder,
+                        loggedIn::add,
+                        host,
+                        errands(),
+                        _ -> {}));
+    }
+
+    private NodeRequestBroker errands() {
+        NodeRequestBroker broker = new NodeRequestBroker(worker, tasks, ids);
+        worker.answersTo(broker);
+        return broker;
+    }
+
+    private static byte[] masters(Resources resources) {
+        return ("masters at " + resources.view().revision()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static StoreSealer seals() {
+        return new StoreSealer() {
+            @Override
+            public SealedSecret seal(String row, String secret) {
+                return ResourceSeeder.sealed(secret);
+            }
+
+            @Override
+            public String open(String row, SealedSecret sealed) {
+                return ResourceSeeder.open(sealed);
+            }
+        };
+    }
+
+    private ServerProvisioner provisioner() {
+        return new ServerProvisioner() {
+            @Override
+            public String hostKey(String host, int port) {
+                return "SHA256:" + "a".repeat(43);
+            }
+
+            @Override
+            public void remember(String operation, Access access) {
+                remembered.add(access);
+            }
+
+            @Override
+            public void remember(String operation, String password) {
+                passwords.add(password);
+            }
+        };
+    }
+
+    private static PackageSource packages() {
+        return new PackageSource() {
+            @Override
+            public Archive archive(String architecture) {
+                try {
+                    Path file = Files.createTempFile("covey-test", ".tar.gz");
+                    Files.writeString(file, "a package");
+                    file.toFile().deleteOnExit();
+                    return new Archive(file, "0".repeat(64));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+
+            @Override
+            public String installScript(String folderUrl) {
+                return "#!/bin/sh\nfetch " + folderUrl + "\n";
+            }
+        };
+    }
+
+    /** Calls it as nobody, once it has started over plain HTTP. */
+    public TestApiClient caller() {
+        return new TestApiClient("http://" + address());
+    }
+
+    /** Where this machine is dialled. */
+    public HostPort address() {
+        MasterApi running = api;
+        if (running == null) {
+            throw new IllegalStateException("not started");
+        }
+        return new HostPort("127.0.0.1", running.port());
+    }
+
+    @Override
+    public void close() {
+        MasterApi running = api;
+        if (running != null) {
+            running.close();
+        }
+        tasks.close();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+final class BackupsApiTest {
+    private static final String BACKUPS = "/v1/clusters/self/backups";
+    private static final String BUCKET =
+            """
+            {"to": "s3://lab/covey", "endpoint": "http://127.0.0.1:1", "everyHours": 6,
+             "passphrase": "an iron, often", "accessKey": "id", "secretKey": "very-secret"}
+            """;
+
+    @TempDir Path disk;
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    @Test
+    void whatIsInTheDirectoryOfThisClusterIsListedTheNewestFirst() throws IOException {
+        assertThat(root.get(BACKUPS).json().has("to")).isFalse();
+        assertThat(root.post(BACKUPS, "{}").code()).isEqualTo("no_backup_place");
+        TestApiClient.Answer changed =
+                root.patch(
+                        BACKUPS,
+                        "{\"to\":\"%s\",\"passphrase\":\"an iron, often\"}".formatted(disk));
+        assertThat(changed.status()).as(changed.text()).isEqualTo(200);
+        for (String name :
+                new String[] {
+                    "covey-c0ffee00-20310101T030000Z.backup",
+                    "covey-c0ffee00-20310102T030000Z.backup",
+                    "covey-0therone-20310103T030000Z.backup",
+                    "covey-c0ffee00-20319901T030000Z.backup",
+                    "notes.txt"
+                }) {
+            Files.writeString(disk.resolve(name), name);
+        }
+        JsonNode shown = root.get(BACKUPS).json();
+        assertThat(shown.path("items").valueStream().map(i -> i.path("savedAt").asString()))
+                .containsExactly("2031-01-02T03:00:00Z", "2031-01-01T03:00:00Z");
+        assertThat(shown.path("everyHours").asInt()).isEqualTo(24);
+        assertThat(shown.path("keep").asInt()).isEqualTo(7);
+        TestApiClient.Answer begun = root.post(BACKUPS, "{}");
+        assertThat(begun.status()).isEqualTo(202);
+        assertThat(begun.json().path("type").asString()).isEqualTo("backup");
+    }
+
+    @Test
+    void secretsAreKeptAndNeverShown() {
+        assertThat(root.patch(BACKUPS, BUCKET).status()).isEqualTo(200);
+        assertThat(root.patch(BACKUPS, "{\"keep\": 3}").status()).isEqualTo(200);
+        var schedule =
+                new Resources(fixture.store.view())
+                        .list(Type.OWN_CLUSTER)
+                        .getFirst()
+                        .spec()
+                        .backups()
+                        .orElseThrow();
+        assertThat(schedule.keep()).isEqualTo(3);
+        assertThat(schedule.everyHours()).isEqualTo(6);
+        assertThat(schedule.access()).isPresent();
+        assertThat(schedule.toString()).doesNotContain("iron", "very-secret");
+        String all =
+                root.get(BACKUPS).text()
+                        + root.get("/v1/clusters/self").text()
+                        + root.get("/v1/audit").text();
+        assertThat(all).contains("s3://lab/covey").doesNotContain("iron", "very-secret");
+        assertThat(root.get(BACKUPS).json().path("trouble").asString())
+                .contains("s3://lab/covey, but: it does not answer");
+    }
+
+    @Test
+    void whatIsNoPlaceOrNoPassphraseIsRefused() {
+        assertThat(root.patch(BACKUPS, "{\"to\": \"/x\"}").text()).contains("passphrase");
+        String[] refused = {
+            "{\"to\": \"relative\", \"passphrase\": \"an iron, often\"}",
+            "{\"to\": \"s3://B/x\", \"passphrase\": \"an iron, often\"}",
+            "{\"to\": \"s3://lab/x\", \"passphrase\": \"an iron, often\"}",
+            "{\"to\": \"/x\", \"passphrase\": \"short\"}",
+            "{\"to\": \"/x\", \"passphrase\": \"an iron, often\", \"everyHours\": -1}",
+            "{\"to\": \"/x\", \"passphrase\": \"an iron, often\", \"secret\": 1}"
+        };
+        for (String body : refused) {
+            assertThat(root.patch(BACKUPS, body).status()).as(body).isEqualTo(400);
+        }
+        assertThat(root.post(BACKUPS, "{\"to\": \"../x\"}").status()).isEqualTo(400);
+    }
+}

@@ -1,0 +1,212 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.resource.ResourceSeeder;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
+@Timeout(60)
+final class ElasticClustersTest {
+
+    private static final String CLUSTERS = "/v1/clusters";
+    private static final String SHOP =
+            """
+            {"name": "shop", "image": "one", "flavor": "small", "port": 80, "minSize": 2,
+             "environment": {"KEY": "hush"}}\
+            """;
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+
+    @BeforeEach
+    void seed() {
+        ResourceSeeder seed = new ResourceSeeder(fixture.store);
+        seed.create("one", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+        seed.create("two", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+        seed.create("half", new ImageSpec("c".repeat(64), 1, ImageSpec.Layout.ROOT, false));
+        seed.create("small", new FlavorSpec(1000, 1L << 30, 0));
+    }
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    private JsonNode shop() {
+        return cluster("shop");
+    }
+
+    private JsonNode cluster(String name) {
+        return root.get(CLUSTERS)
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(c -> c.path("name").asString("").equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String made() {
+        TestApiClient.Answer made = root.post(CLUSTERS, SHOP);
+        assertThat(made.status()).as(made.text()).isEqualTo(202);
+        assertThat(made.json().path("type").asString("")).isEqualTo("cluster-rollout");
+        return CLUSTERS + "/shop/" + shop().path("id").asString("");
+    }
+
+    @Test
+    void itIsShownAsItWasMadeWithoutItsSecrets() {
+        TestApiClient.Answer shop = root.get(made());
+        JsonNode elastic = shop.json().path("elastic");
+        assertThat(elastic.path("minSize").asInt(0)).isEqualTo(2);
+        assertThat(elastic.path("maxSize").asInt(0)).isEqualTo(2);
+        assertThat(elastic.path("instancePort").asInt(0)).isEqualTo(80);
+        assertThat(elastic.path("environment").path(0).asString("")).isEqualTo("KEY");
+        assertThat(shop.text()).doesNotContain("hush");
+    }
+
+    @Test
+    void loadBalancerSettingsAreValidatedAndKept() {
+        String shop = made();
+        String patch = "{\"requestTimeoutSeconds\": 5, \"trustedProxies\": [\"%s\"]}";
+        for (String bad : List.of("a.example", "10.1", "010.0.0.1", "1.2.3.4/33", "::1\\nx", "")) {
+            assertThat(root.patch(shop, patch.formatted(bad)).text()).contains("an IP address or");
+        }
+        assertThat(root.patch(shop, patch.formatted("2001:db8::/32")).status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"maxConnectionsPerClient\": 7}").status()).isEqualTo(200);
+        JsonNode elastic = root.get(shop).json().path("elastic");
+        assertThat(elastic.path("drainSeconds").asInt(0)).isEqualTo(60);
+        assertThat(elastic.path("requestTimeoutSeconds").asInt(0)).isEqualTo(5);
+        assertThat(elastic.path("maxConnectionsPerClient").asInt(0)).isEqualTo(7);
+        assertThat(elastic.at("/trustedProxies/0").asString("")).isEqualTo("2001:db8::/32");
+    }
+
+    @Test
+    void onlyWhatInstancesAreMadeOfStartsAnOperation() {
+        String shop = made();
+        assertThat(root.patch(shop, "{\"maxSize\": 5}").status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"image\": \"two\"}").status()).isEqualTo(202);
+        assertThat(root.patch(shop, "{\"environment\": {\"KEY\": null}}").status()).isEqualTo(202);
+        JsonNode elastic = root.get(shop).json().path("elastic");
+        assertThat(elastic.path("imageName").asString("")).isEqualTo("two");
+        assertThat(elastic.path("maxSize").asInt(0)).isEqualTo(5);
+        assertThat(elastic.path("environment")).isEmpty();
+    }
+
+    @Test
+    void aVersionNumberIsNotReusedAfterARollback() {
+        String shop = made();
+        String id = shop().path("id").asString("");
+        ElasticState state =
+                ElasticState.first(2)
+                        .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
+        new ResourceSeeder(fixture.store).commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
+        assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
+        assertThat(
+                        root.patch(shop, "{\"image\": \"two\"}")
+                                .json()
+                                .at("/parameters/version")
+                                .asString(""))
+                .isEqualTo("3");
+    }
+
+    @Test
+    void noSurgeNeedsUnavailableInstances() {
+        String shop = made();
+        assertThat(shop().at("/elastic/rebalance").asBoolean(false)).isTrue();
+        root.patch(shop, "{\"rebalance\": false, \"rollout\": {\"mode\": \"rolling\"}}");
+        assertThat(root.patch(shop, "{\"rollout\": {\"maxSurge\": 0}}").text())
+                .contains("at least 1 when maxSurge is 0");
+        String inPlace = "{\"rollout\": {\"maxSurge\": 0, \"maxUnavailable\": 1}}";
+        assertThat(root.patch(shop, inPlace).status()).isEqualTo(202);
+        assertThat(shop().at("/elastic/rollout/maxUnavailable").asInt(0)).isEqualTo(1);
+        assertThat(shop().at("/elastic/rebalance").asBoolean(true)).isFalse();
+    }
+
+    @Test
+    void badInputIsRefusedByItsField() {
+        for (List<String> bad :
+                List.of(
+                        List.of("\"port\": 80", "\"port\": 0", "port"),
+                        List.of("\"port\": 80", "\"port\": \"x\"", "port"),
+                        List.of("\"port\": 80", "\"port\": 80, \"colour\": 1", "colour"),
+                        List.of("\"minSize\": 2", "\"minSize\": 101", "minSize"),
+                        List.of("\"minSize\": 2", "\"minSize\": 3, \"maxSize\": 2", "maxSize"),
+                        List.of("\"port\": 80", "\"port\": 80, \"protocol\": \"udp\"", "protocol"),
+                        List.of("\"port\": 80", "\"port\": 80, \"healthPath\": \"a b\"", "health"),
+                        List.of("\"port\": 80", "\"port\": 80, \"provider\": \"moon\"", "provider"),
+                        List.of("\"one\"", "\"half\"", "half"),
+                        List.of("\"one\"", "\"none\"", "none"))) {
+            TestApiClient.Answer answer = root.post(CLUSTERS, SHOP.replace(bad.get(0), bad.get(1)));
+            assertThat(answer.status()).as(answer.text()).isBetween(400, 409);
+            assertThat(answer.text()).contains(bad.get(2)).doesNotContain("hush");
+        }
+        assertThat(root.get(CLUSTERS).text()).doesNotContain("shop");
+    }
+
+    @Test
+    void twoClustersNeverHaveOnePortAndNothingTheyAreMadeOfIsDeleted() {
+        String shop = made();
+        assertThat(root.post(CLUSTERS, SHOP.replace("shop", "other")).code())
+                .isEqualTo("port_taken");
+        assertThat(root.delete("/v1/clusters/self/images/one").code()).isEqualTo("in_use");
+        assertThat(root.delete(shop + "?plan=true").text()).contains("Port 80");
+        assertThat(root.delete(shop).status()).isEqualTo(204);
+        assertThat(root.delete("/v1/clusters/self/images/one").status()).isEqualTo(204);
+    }
+
+    @Test
+    void aDomainBelongsToItsClusterAndNeedsPortsThatNobodyHas() {
+        String domains = made() + "/domains";
+        String www = "{\"name\": \"www.example.org\", \"agree\": true}";
+        assertThat(root.post(domains, "{\"name\": \"www.example.org\"}").text()).contains("agree");
+        assertThat(root.post(domains, www.replace("www.example.org", "a b")).text())
+                .contains("name");
+        assertThat(root.post(domains, www).status()).isEqualTo(201);
+        assertThat(root.post(domains, www).status()).isEqualTo(409);
+
+        String other = SHOP.replace("shop", "other");
+        assertThat(root.post(CLUSTERS, other.replace("80", "443, \"tlsPort\": 444")).code())
+                .isEqualTo("port_taken");
+        assertThat(root.post(CLUSTERS, other.replace("80", "81")).status()).isEqualTo(202);
+        String theirs = CLUSTERS + "/other/" + cluster("other").path("id").asString("");
+        assertThat(root.post(theirs + "/domains", www).code()).isEqualTo("no_http");
+        assertThat(root.delete(theirs + "/domains/www.example.org").status()).isEqualTo(404);
+        assertThat(root.delete(domains + "/www.example.org").status()).isEqualTo(204);
+    }
+
+    @Test
+    void aVpnHasNoPortOfItsOwnAndKeepsItsRoute() {
+        assertThat(root.post("/v1/clusters/self/routes", "{\"name\": \"pool\"}").status())
+                .isEqualTo(201);
+        String crowd =
+                SHOP.replace(
+                        "\"port\": 80", "\"vpnRoute\": \"pool\", \"masquerade\": \"example.com\"");
+        assertThat(root.post(CLUSTERS, crowd).status()).isEqualTo(202);
+        assertThat(shop().at("/elastic/port").asInt(-1)).isZero();
+        String here = CLUSTERS + "/shop/" + shop().path("id").asString("");
+        assertThat(root.delete(here + "?plan=true").text())
+                .contains("route")
+                .doesNotContain("Port");
+        String www = "{\"name\": \"www.example.org\", \"agree\": true}";
+        assertThat(root.post(here + "/domains", www).code()).isEqualTo("not_on_workers");
+        assertThat(root.delete("/v1/clusters/self/routes/pool").code()).isEqualTo("in_use");
+        assertThat(root.delete(here).status()).isEqualTo(204);
+        assertThat(root.delete("/v1/clusters/self/routes/pool").status()).isEqualTo(204);
+    }
+
+    @Test
+    void nothingIsBelowIt() {
+        assertThat(root.get(made() + "/nodes").status()).isEqualTo(404);
+    }
+}

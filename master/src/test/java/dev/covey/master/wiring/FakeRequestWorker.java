@@ -1,0 +1,76 @@
+package dev.covey.master.wiring;
+
+import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.server.NodeReplyListener;
+import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.Told;
+import io.grpc.stub.CallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Workers that answer each errand at once as a test says, or not at all. */
+final class FakeRequestWorker implements BiConsumer<String, Errand> {
+
+    /** What is said about an errand; nothing for no answer. */
+    volatile Function<Errand, List<Said.Builder>> says = _ -> List.of();
+
+    /** Who answers, if it is not who was asked. */
+    volatile String impostor = "";
+
+    final List<Errand> asked = new CopyOnWriteArrayList<>();
+    final List<Told> told = new CopyOnWriteArrayList<>();
+    private volatile NodeReplyListener listener = (_, _) -> {};
+
+    void answersTo(NodeReplyListener master) {
+        listener = master;
+    }
+
+    @Override
+    public void accept(String node, Errand errand) {
+        asked.add(errand);
+        List<Said.Builder> all = says.apply(errand);
+        if (all.isEmpty()) {
+            return;
+        }
+        BlockingBidiStream<Said, Told> stream = new BlockingBidiStream<>(new Hearing());
+        StreamObserver<Said> speaking = stream.observer();
+        all.getFirst().setErrand(errand.getId());
+        all.forEach(said -> speaking.onNext(said.build()));
+        speaking.onCompleted();
+        listener.onReply(impostor.isEmpty() ? node : impostor, stream);
+    }
+
+    private final class Hearing extends CallStreamObserver<Told> {
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void onNext(Told message) {
+            told.add(message);
+        }
+
+        @Override
+        public void setOnReadyHandler(Runnable handler) {}
+
+        @Override
+        public void disableAutoInboundFlowControl() {}
+
+        @Override
+        public void request(int count) {}
+
+        @Override
+        public void setMessageCompression(boolean enable) {}
+
+        @Override
+        public void onError(Throwable failure) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+}

@@ -1,0 +1,61 @@
+package dev.covey.master.wiring;
+
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.fleet.ServerCertificates;
+import dev.covey.model.NodeRole;
+import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.memory.MemoryStore;
+import java.net.http.HttpClient;
+import java.util.Map;
+import java.util.Optional;
+
+/** A cluster that lives elsewhere: another store, another authority, served over TLS. */
+final class LinkedClusterFixture implements AutoCloseable {
+
+    static final String ID = "0dd00000-0000-4000-8000-000000000002";
+
+    private final ApiFixture fixture = new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
+    private final ServerCertificates papers = new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
+    private final int port;
+    private int tokens;
+
+    LinkedClusterFixture() {
+        new ResourceSeeder(fixture.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
+        port = fixture.start(Optional.of(papers.tls()), HttpLimits.PUBLIC);
+    }
+
+    /** As root there. */
+    TestApiClient root() {
+        HttpClient client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(TlsContexts.context(null, new PinnedTrustManager(papers.digest(), fixture.time)))
+                        .sslParameters(TlsContexts.clusterClient())
+                        .build();
+        return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of()).root();
+    }
+
+    String token(String role) {
+        tokens++;
+        String wish = "{\"name\":\"console-%d\",\"role\":\"%s\"}".formatted(tokens, role);
+        return root().post("/v1/tokens", wish).json().path("token").asString();
+    }
+
+    /** What links it. */
+    String link(String token) {
+        return "{\"name\":\"other\",\"link\":{\"address\":\"https://127.0.0.1:%d\",\"caDigest\":\"sha256:%s\",\"token\":\"%s\"}}"
+                .formatted(port, papers.digest(), token);
+    }
+
+    String digest() {
+        return papers.digest();
+    }
+
+    @Override
+    public void close() {
+        fixture.close();
+    }
+}

@@ -1,0 +1,17 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import org.junit.jupiter.api.Test;
+
+final class NamelessPeersTest {
+
+    @Test
+    void anAddressIsNeverLookedUpButNamesAre() throws UnknownHostException {
+        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+        assertThat(loopback.getHostName()).isEqualTo("127.0.0.1");
+        assertThat(InetAddress.getByName("localhost").isLoopbackAddress()).isTrue();
+    }
+}

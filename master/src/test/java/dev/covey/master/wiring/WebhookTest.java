@@ -1,0 +1,137 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Messages reach a real HTTP server, which checks them as the standard says. */
+@Timeout(60)
+final class WebhookTest {
+    private static final String CLUSTER = "/v1/clusters/self";
+    private static final String WEBHOOK = CLUSTER + "/webhook";
+    private static final byte[] KEY =
+            "thirty-two bytes are long enough".getBytes(StandardCharsets.UTF_8);
+    private static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+    private final BlockingQueue<Taken> taken = new LinkedBlockingQueue<>();
+    private final HttpServer server;
+    private volatile int answer = 204;
+
+    private record Taken(String id, String time, String signature, String body) {
+        static Taken of(HttpExchange exchange) throws IOException {
+            Headers headers = exchange.getRequestHeaders();
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            return new Taken(
+                    String.valueOf(headers.getFirst("webhook-id")),
+                    String.valueOf(headers.getFirst("webhook-timestamp")),
+                    String.valueOf(headers.getFirst("webhook-signature")),
+                    new String(body, StandardCharsets.UTF_8));
+        }
+    }
+
+    WebhookTest() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    }
+
+    @BeforeEach
+    void serve() {
+        server.createContext(
+                "/",
+                exchange -> {
+                    taken.add(Taken.of(exchange));
+                    exchange.getResponseHeaders().add("Location", "http://127.0.0.1:9/");
+                    exchange.sendResponseHeaders(answer, -1);
+                    exchange.close();
+                });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+        server.stop(0);
+    }
+
+    private String settings() {
+        return """
+        {"url":"http://127.0.0.1:%d/hidden-path","secret":"%s"}\
+        """
+                .formatted(server.getAddress().getPort(), SECRET);
+    }
+
+    @Test
+    void aMessageIsSignedAsTheStandardSays() throws Exception {
+        assertThat(root.post(WEBHOOK + ":test", "").code()).isEqualTo("no_webhook");
+        assertThat(root.put(WEBHOOK, settings()).json().at("/webhook/host").asString())
+                .isEqualTo("127.0.0.1");
+        assertThat(root.post(WEBHOOK + ":test", "").json().path("answer").asString())
+                .isEqualTo("HTTP status 204");
+
+        Taken message = taken.take();
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(KEY, "HmacSHA256"));
+        String signed = message.id() + "." + message.time() + "." + message.body();
+        assertThat(message.signature())
+                .isEqualTo(
+                        "v1,"
+                                + Base64.getEncoder()
+                                        .encodeToString(
+                                                mac.doFinal(
+                                                        signed.getBytes(StandardCharsets.UTF_8))));
+        assertThat(Json.readTree(Json.utf8(message.body())).path("text").asString())
+                .isEqualTo("root@m1 asked for this test.");
+
+        assertThat(root.delete(WEBHOOK).status()).isEqualTo(204);
+        assertThat(root.get(CLUSTER).json().has("webhook")).isFalse();
+    }
+
+    @Test
+    void neitherAddressNorSecretIsShown() {
+        assertThat(root.put(WEBHOOK, settings()).text()).doesNotContain("hidden-path", SECRET);
+        assertThat(root.get(CLUSTER).text() + root.get("/v1/audit").text())
+                .doesNotContain("hidden-path", SECRET);
+        for (String bad :
+                new String[] {
+                    settings().replace("127.0.0.1", "example.org"),
+                    settings().replace("http://", "file://"),
+                    settings().replace("http://", "http://user@"),
+                    settings().replace("whsec_", ""),
+                    settings().replace(SECRET, "whsec_c2hvcnQ="),
+                    settings().replace("}", ",\"severity\":\"loud\"}"),
+                }) {
+            TestApiClient.Answer refused = root.put(WEBHOOK, bad);
+            assertThat(refused.status()).as(bad).isEqualTo(400);
+            assertThat(refused.text()).doesNotContain("hidden-path", "c2hvcnQ");
+        }
+    }
+
+    @Test
+    void whoAnswersOtherwiseHasNotTakenIt() {
+        root.put(WEBHOOK, settings());
+        for (int status : new int[] {302, 410, 500}) {
+            answer = status;
+            TestApiClient.Answer refused = root.post(WEBHOOK + ":test", "");
+            assertThat(refused.code()).isEqualTo("webhook_failed");
+            assertThat(refused.text()).contains("HTTP status " + status).doesNotContain("hidden");
+        }
+        assertThat(taken).as("no redirect is followed").hasSize(3);
+    }
+}
