@@ -1,7 +1,7 @@
 package dev.covey.cli;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.AccountCommands;
 import dev.covey.cli.command.AddressCommands;
 import dev.covey.cli.command.BackupCommands;
@@ -235,8 +235,7 @@ public final class CliFactory {
     private static int printError(CommandLine line, String message, ExitCode exit) {
         String safe = CellFormatter.safe(message);
         boolean longer = safe.length() > MAX_MESSAGE;
-        line.getErr()
-                .println("covey: " + (longer ? safe.substring(0, MAX_MESSAGE) + "…" : safe));
+        line.getErr().println("covey: " + (longer ? safe.substring(0, MAX_MESSAGE) + "…" : safe));
         line.getErr().flush();
         return exit.number();
     }

@@ -219,7 +219,8 @@ final class AnswersTest {
         master.answer(_ -> new Answer(409, problem.replace('\'', '"')));
         Path file = Files.writeString(directory.resolve("key"), "-----BEGIN PRIVATE KEY-----\n");
         CliRunner.Ended ended =
-                CliRunner.run(directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
+                CliRunner.run(
+                        directory, "node", "connect", "root@192.0.2.7", "--key", file.toString());
         assertThat(ended.exit()).isEqualTo(4);
         assertThat(ended.err()).contains("--host-key " + key).contains("ssh-keygen");
     }

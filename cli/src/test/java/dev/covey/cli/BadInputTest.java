@@ -126,7 +126,9 @@ final class BadInputTest {
         boolean fresh = name.equals("status");
         CliRunner.Ended ended =
                 CliRunner.run(
-                        fresh ? CliRunner.commands(name) : lines.computeIfAbsent(name, CliRunner::commands),
+                        fresh
+                                ? CliRunner.commands(name)
+                                : lines.computeIfAbsent(name, CliRunner::commands),
                         all);
         String said = ended.err();
         assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("should not");

@@ -63,7 +63,8 @@ final class CliFactoryTest {
                                             && !name.equals("help")
                                             && !spec.usageMessage().hidden();
                             if (leaf
-                                    && HelpExamples.all().stream().noneMatch(e -> e.startsWith(full))) {
+                                    && HelpExamples.all().stream()
+                                            .noneMatch(e -> e.startsWith(full))) {
                                 without.add(full + " has no example");
                             }
                             collect(full, sub, without);
@@ -117,7 +118,15 @@ final class CliFactoryTest {
         try (FakeMaster _ = new FakeMaster(empty);
                 FakeMaster stranger = new FakeMaster(other)) {
             for (Path data : List.of(empty, empty.resolve("without-a-ca"))) {
-                assertThat(CliRunner.run(data, "user", "create", "a", "--server", stranger.url()).exit())
+                assertThat(
+                                CliRunner.run(
+                                                data,
+                                                "user",
+                                                "create",
+                                                "a",
+                                                "--server",
+                                                stranger.url())
+                                        .exit())
                         .isEqualTo(6);
             }
             assertThat(stranger.asked()).isEmpty();

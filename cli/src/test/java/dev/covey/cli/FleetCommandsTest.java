@@ -40,11 +40,13 @@ final class FleetCommandsTest {
     @Test
     void anotherClusterIsAskedWithEveryCommandAboutIt() {
         for (String name : new String[] {"b", "b c"}) {
-            CliRunner.Ended ended = CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
+            CliRunner.Ended ended =
+                    CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
             assertThat(ended.exit()).as(ended.err()).isZero();
             assertThat(last()).isEqualTo("/v1/clusters/b%20c/b/users/ann");
         }
-        assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own").exit()).isZero();
+        assertThat(CliRunner.run(directory, "user", "show", "ann", "--cluster", "own").exit())
+                .isZero();
         assertThat(last()).isEqualTo("/v1/clusters/self/users/ann");
         assertThat(CliRunner.run(directory, "nodes", "--cluster", "nobody").exit()).isEqualTo(3);
     }

@@ -74,7 +74,8 @@ final class BenchInstallation {
         Node worker() {
             String string = covey("join-info", "--role", "worker").lines().toList().getLast();
             Path own = data.resolveSibling("worker");
-            return installation.node(own, onLoopback(freeBase(), "join", string, "--node-name", "w1"));
+            return installation.node(
+                    own, onLoopback(freeBase(), "join", string, "--node-name", "w1"));
         }
 
         /** Asks the cluster something. */
@@ -93,7 +94,8 @@ final class BenchInstallation {
     /** Copies the program that the property {@code covey.app} names, with a checkout's caches. */
     static BenchInstallation copy(Path directory) {
         Path from = Path.of(System.getProperty("covey.app"));
-        BenchInstallation copy = new BenchInstallation(directory.resolve("app"), directory.resolve("log.txt"));
+        BenchInstallation copy =
+                new BenchInstallation(directory.resolve("app"), directory.resolve("log.txt"));
         copy.run(List.of("cp", "-a", from.toString(), copy.home.toString()));
         copy.run(List.of("rm", "-rf", copy.home.resolve("cache").toString()));
         copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "server"));

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
  *
  * @param peer the same for the peer, where there is one on this machine
  */
-record BenchResult(String name, double ours, OptionalDouble peer, String unit, Optional<BenchTarget> aim) {
+record BenchResult(
+        String name, double ours, OptionalDouble peer, String unit, Optional<BenchTarget> aim) {
 
     private static final String COLUMNS = "%-26s %10s %10s %8s  %-6s %s";
 
@@ -65,6 +66,8 @@ record BenchResult(String name, double ours, OptionalDouble peer, String unit, O
     }
 
     static String json(List<BenchResult> figures) {
-        return figures.stream().map(BenchResult::json).collect(Collectors.joining(",\n ", "[", "]"));
+        return figures.stream()
+                .map(BenchResult::json)
+                .collect(Collectors.joining(",\n ", "[", "]"));
     }
 }

@@ -54,10 +54,14 @@ final class ElasticBench {
             }
             clients.forEach(RunningProcess::close);
             report.tell(BenchResult.free("rollout/whole", BenchReport.middle(seconds), "s"));
-            report.tell(BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
+            report.tell(
+                    BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
             report.tell(
                     BenchResult.alone(
-                            "rollout/failed", lines(master, "failed"), "requests", BenchTarget.atMost(0)));
+                            "rollout/failed",
+                            lines(master, "failed"),
+                            "requests",
+                            BenchTarget.atMost(0)));
             System.err.print(master.tried(SHORT, "sort /root/why 2>/dev/null | uniq -c"));
         }
     }

@@ -28,7 +28,8 @@ final class InstanceBench {
             for (int i = 0; i <= report.times(1, 3); i++) {
                 workers.add(worker(lab, master, i));
             }
-            TwoNetworkLab.covey(master, "instance create db --class singleton" + HeartbeatInstance.RUN);
+            TwoNetworkLab.covey(
+                    master, "instance create db --class singleton" + HeartbeatInstance.RUN);
             List<Double> seconds = new ArrayList<>();
             while (workers.size() > 1) {
                 seconds.add(away(master, workers));
@@ -53,19 +54,23 @@ final class InstanceBench {
     /** The worker that has it goes for good. */
     private static double away(LabHost master, List<LabHost> workers) {
         String place = place(master);
-        LabHost lost = workers.stream().filter(w -> w.name().equals(place)).findFirst().orElseThrow();
+        LabHost lost =
+                workers.stream().filter(w -> w.name().equals(place)).findFirst().orElseThrow();
         TwoNetworkLab.until(() -> !HeartbeatInstance.of(lost).isEmpty());
         workers.remove(lost);
         double since = HeartbeatInstance.now(lost);
         lost.powerOff();
         TwoNetworkLab.until(() -> !place(master).equals(place));
         String next = place(master);
-        LabHost host = workers.stream().filter(w -> w.name().equals(next)).findFirst().orElseThrow();
+        LabHost host =
+                workers.stream().filter(w -> w.name().equals(next)).findFirst().orElseThrow();
         TwoNetworkLab.until(() -> !HeartbeatInstance.of(host).isEmpty());
         return HeartbeatInstance.of(host).getFirst() - since;
     }
 
     private static String place(LabHost master) {
-        return TwoNetworkLab.document(master, "instance show db").at("/status/nodeName").asString("");
+        return TwoNetworkLab.document(master, "instance show db")
+                .at("/status/nodeName")
+                .asString("");
     }
 }

@@ -49,16 +49,21 @@ final class MembershipBench {
     }
 
     private static String links(int number) {
-        return " --link0 10.77.0.%d,priority=20 --link1 %s".formatted(number, TwoNetworkLab.second(number));
+        return " --link0 10.77.0.%d,priority=20 --link1 %s"
+                .formatted(number, TwoNetworkLab.second(number));
     }
 
     private static double join(LabHost one, LabHost host, int number, String role) {
         String string = TwoNetworkLab.covey(one, "join-info --role " + role);
-        return TwoNetworkLab.start(host, "join --node-name " + host.name() + links(number) + " " + string);
+        return TwoNetworkLab.start(
+                host, "join --node-name " + host.name() + links(number) + " " + string);
     }
 
     private static void voters(LabHost one, int count) {
-        TwoNetworkLab.until(() -> TwoNetworkLab.document(one, "quorum show").at("/quorum/reached").asInt() == count);
+        TwoNetworkLab.until(
+                () ->
+                        TwoNetworkLab.document(one, "quorum show").at("/quorum/reached").asInt()
+                                == count);
     }
 
     private void joins(TwoNetworkLab lab, LabHost one) {
@@ -75,7 +80,11 @@ final class MembershipBench {
     private record Writing(LabHost from, String token) {
 
         double gap(Runnable event) {
-            List<String> masters = List.of(TwoNetworkLab.second(1), TwoNetworkLab.second(2), TwoNetworkLab.second(3));
+            List<String> masters =
+                    List.of(
+                            TwoNetworkLab.second(1),
+                            TwoNetworkLab.second(2),
+                            TwoNetworkLab.second(3));
             try (RunningProcess writes = TwoNetworkLab.write(from, token, masters)) {
                 TwoNetworkLab.until(() -> TwoNetworkLab.written(writes) > SETTLED);
                 long before = TwoNetworkLab.written(writes);
@@ -105,7 +114,11 @@ final class MembershipBench {
             one.run("nft delete table ip dead");
         }
         report.tell(
-                BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
+                BenchResult.alone(
+                        "link-failover/gap",
+                        BenchReport.middle(gaps),
+                        "ms",
+                        BenchTarget.atMost(1000)));
     }
 
     /** Whether both other masters reach the first one over a link. */
@@ -131,11 +144,16 @@ final class MembershipBench {
                 writing.gap(
                         () -> {
                             String id =
-                                    TwoNetworkLab.document(one, "master swap four").path("id").asString();
+                                    TwoNetworkLab.document(one, "master swap four")
+                                            .path("id")
+                                            .asString();
                             TwoNetworkLab.until(() -> state(one, id).equals("AwaitingCode"));
-                            String code = TwoNetworkLab.covey(one, "operation show %s --code".formatted(id));
+                            String code =
+                                    TwoNetworkLab.covey(
+                                            one, "operation show %s --code".formatted(id));
                             long began = System.nanoTime();
-                            TwoNetworkLab.covey(one, "operation confirm --no-wait " + id + " " + code);
+                            TwoNetworkLab.covey(
+                                    one, "operation confirm --no-wait " + id + " " + code);
                             TwoNetworkLab.until(() -> state(four, id).equals("Succeeded"));
                             millis.add((System.nanoTime() - began) / 1e6);
                         });

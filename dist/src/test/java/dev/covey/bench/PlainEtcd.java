@@ -40,7 +40,8 @@ final class PlainEtcd implements AutoCloseable {
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start());
         }
-        TwoNetworkLab.until(() -> ShellRunner.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
+        TwoNetworkLab.until(
+                () -> ShellRunner.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
     }
 
     static boolean isInstalled() {

@@ -47,13 +47,17 @@ final class SchedulerBench {
     }
 
     private void tell(String name, List<Double> millis, double most) {
-        report.tell(BenchResult.alone(name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
+        report.tell(
+                BenchResult.alone(
+                        name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
     }
 
     private static List<CandidateNode> hosts() {
         List<CandidateNode> hosts = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            CandidateNode.NodeCapacity capacity = new CandidateNode.NodeCapacity(16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
+            CandidateNode.NodeCapacity capacity =
+                    new CandidateNode.NodeCapacity(
+                            16_000, 64 * GIBIBYTE, 1_000 * GIBIBYTE, true, true);
             hosts.add(new CandidateNode("node-" + i, "zone-" + i % 10, Optional.empty(), capacity));
         }
         return hosts;

@@ -28,7 +28,8 @@ final class SubscriptionBench {
         }
         Path directory = TempDirectories.make();
         try {
-            BenchInstallation.Home home = BenchInstallation.copy(directory).founded(directory.resolve("data"));
+            BenchInstallation.Home home =
+                    BenchInstallation.copy(directory).founded(directory.resolve("data"));
             try (BenchInstallation.Node node = home.up()) {
                 measure(directory, new BenchUsers(home.data()), node);
             }
@@ -37,7 +38,8 @@ final class SubscriptionBench {
         }
     }
 
-    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node) throws IOException {
+    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node)
+            throws IOException {
         int users = report.times(10_000, 100_000);
         double seconds = benchUsers.make(users);
         String size = "/" + users / 1000 + "k";
@@ -54,10 +56,16 @@ final class SubscriptionBench {
         }
         report.tell(
                 BenchResult.alone(
-                        "subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
+                        "subscriptions" + size,
+                        BenchReport.middle(rates),
+                        "1/s",
+                        BenchTarget.atLeast(5000)));
         report.tell(
                 BenchResult.alone(
-                        "subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
+                        "subscriptions-p99" + size,
+                        BenchReport.middle(highs),
+                        "ms",
+                        BenchTarget.atMost(20)));
         report.tell(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
     }
 

@@ -1,9 +1,9 @@
 package dev.covey.bench;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
-import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -41,11 +41,14 @@ final class ThreeMasters implements AutoCloseable {
 
     private void add(String... command) {
         String name = "m" + nodes.size();
-        BenchInstallation.Home home = new BenchInstallation.Home(installation, directory.resolve(name), BenchInstallation.freeBase());
+        BenchInstallation.Home home =
+                new BenchInstallation.Home(
+                        installation, directory.resolve(name), BenchInstallation.freeBase());
         String[] named =
                 Stream.concat(Stream.of(command), Stream.of("--node-name", name))
                         .toArray(String[]::new);
-        nodes.add(installation.node(home.data(), BenchInstallation.onLoopback(home.ports(), named)));
+        nodes.add(
+                installation.node(home.data(), BenchInstallation.onLoopback(home.ports(), named)));
         homes.add(home);
     }
 
@@ -76,7 +79,8 @@ final class ThreeMasters implements AutoCloseable {
                 ApiTarget.find(
                         new ApiTarget.Overrides(null, null, homes.get(master).data()),
                         new LoginContexts(directory));
-        return new ApiClient(new ApiTarget(local.server(), token, local.caFile(), Optional.empty()));
+        return new ApiClient(
+                new ApiTarget(local.server(), token, local.caFile(), Optional.empty()));
     }
 
     /** Creates a user, and returns an action that changes that user through a master. */

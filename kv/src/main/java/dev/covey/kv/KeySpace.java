@@ -1,7 +1,7 @@
 package dev.covey.kv;
 
-import dev.covey.kv.tree.TreeEditor;
 import dev.covey.kv.tree.PersistentTree;
+import dev.covey.kv.tree.TreeEditor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,8 @@ public final class KeySpace {
         }
     }
 
-    private KeySpace(long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
+    private KeySpace(
+            long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
         this.revision = revision;
         this.index = index;
         this.totals = totals;
@@ -186,7 +187,8 @@ public final class KeySpace {
                 events.add(new KeyEvent(KeyEvent.Kind.PUT, kv, old));
             } else if (old != null) {
                 next.remove(old.key());
-                events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
+                events.add(
+                        new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
             }
         }
         return events.isEmpty()

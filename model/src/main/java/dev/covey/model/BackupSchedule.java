@@ -75,7 +75,8 @@ public record BackupSchedule(
      * @param endpoint URL of the S3 service
      * @param region used to sign requests
      */
-    public record BucketAccess(String endpoint, String region, String accessKey, SealedSecret secretKey) {
+    public record BucketAccess(
+            String endpoint, String region, String accessKey, SealedSecret secretKey) {
 
         public BucketAccess {
             FieldChecks.text("endpoint", endpoint, 8, 255);

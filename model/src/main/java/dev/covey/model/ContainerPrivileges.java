@@ -28,7 +28,8 @@ public record ContainerPrivileges(List<String> capabilities, int maxProcesses) {
                         .sorted()
                         .toList();
         for (String name : capabilities) {
-            FieldChecks.that(DROPPED_BY_DEFAULT.contains(name), "capabilities", "MKNOD or NET_RAW", name);
+            FieldChecks.that(
+                    DROPPED_BY_DEFAULT.contains(name), "capabilities", "MKNOD or NET_RAW", name);
         }
         FieldChecks.range("maxProcesses", maxProcesses, 1, HIGHEST_PROCESS_LIMIT);
     }

@@ -59,7 +59,11 @@ public record ElasticSpec(
 
     /** Creates a spec without a custom DNS name, bastion or VPN settings. */
     public ElasticSpec(
-            InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, Rollout rollout) {
+            InstanceSpec member,
+            int version,
+            ScalingPolicy policy,
+            ListenerSpec spec,
+            Rollout rollout) {
         this(member, version, policy, spec, rollout, "", Optional.empty(), Optional.empty());
     }
 

@@ -9,7 +9,8 @@ package dev.covey.model;
  * @param layout the file format
  * @param whole whether the upload is complete
  */
-public record ImageSpec(String digest, long bytes, Layout layout, boolean whole) implements ResourceSpec {
+public record ImageSpec(String digest, long bytes, Layout layout, boolean whole)
+        implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
     public static final long MAX_BYTES = 64L << 30;

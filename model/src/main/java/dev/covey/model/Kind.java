@@ -38,7 +38,10 @@ public enum Kind {
     private final Class<? extends ResourceSpec> spec;
     private final Class<? extends ResourceStatus> status;
 
-    Kind(String plural, Class<? extends ResourceSpec> spec, Class<? extends ResourceStatus> status) {
+    Kind(
+            String plural,
+            Class<? extends ResourceSpec> spec,
+            Class<? extends ResourceStatus> status) {
         this.plural = plural;
         this.spec = spec;
         this.status = status;

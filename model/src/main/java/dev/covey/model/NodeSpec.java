@@ -43,7 +43,8 @@ public record NodeSpec(
     }
 
     public NodeSpec {
-        FieldChecks.that(!roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
+        FieldChecks.that(
+                !roles.isEmpty(), "roles", "at least one of master, worker, witness", "none");
         roles = Set.copyOf(roles);
         FieldChecks.that(
                 !roles.contains(NodeRole.OBSERVER) || roles.contains(NodeRole.MASTER),

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
  * @param token the sealed API token; absent once the cluster is archived and no longer contacted
  */
-public record RemoteCluster(List<HostPort> addresses, String caDigest, Optional<SealedSecret> token) {
+public record RemoteCluster(
+        List<HostPort> addresses, String caDigest, Optional<SealedSecret> token) {
 
     private static final int MAX_ADDRESSES = 8;
 

@@ -4,7 +4,8 @@ package dev.covey.model;
  * A type token that pairs a resource kind with its spec and status classes, so that reads return
  * typed records.
  */
-public record Type<S extends ResourceSpec, T extends ResourceStatus>(Kind kind, Class<S> spec, Class<T> status) {
+public record Type<S extends ResourceSpec, T extends ResourceStatus>(
+        Kind kind, Class<S> spec, Class<T> status) {
 
     // A type whose spec is one variant of its kind selects only the resources of that variant.
     public static final Type<ClusterSpec, ClusterStatus> CLUSTER =

@@ -12,7 +12,8 @@ final class FieldChecksTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " a", "a ", "a\nb", "\u0000", "a/b", "<b>", "-a"})
     void aNameThatWouldConfuseIsRefused(String name) {
-        assertThatThrownBy(() -> FieldChecks.name("name", name)).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> FieldChecks.name("name", name))
+                .isInstanceOf(ProblemException.class);
     }
 
     @ParameterizedTest

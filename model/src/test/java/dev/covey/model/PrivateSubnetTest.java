@@ -16,7 +16,8 @@ final class PrivateSubnetTest {
         assertThat(small.address(0)).isEqualTo("10.200.3.18");
         assertThat(small.address(12)).isEqualTo("10.200.3.30");
         assertThat(small).hasToString("10.200.3.16/28");
-        assertThat(PrivateSubnet.parse("192.168.0.0/16").address(65_532)).isEqualTo("192.168.255.254");
+        assertThat(PrivateSubnet.parse("192.168.0.0/16").address(65_532))
+                .isEqualTo("192.168.255.254");
     }
 
     @Test

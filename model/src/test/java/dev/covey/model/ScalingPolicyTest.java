@@ -32,7 +32,9 @@ final class ScalingPolicyTest {
 
     @Test
     void aFixedNumberCountsWhateverElseIsSaid() {
-        ScalingPolicy fixed = ScalingPolicy.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
+        ScalingPolicy fixed =
+                ScalingPolicy.of(
+                        2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
         ScalingPolicy now = fixed.at(Instant.EPOCH);
         assertThat(now.least()).isEqualTo(7);
         assertThat(now.most()).isEqualTo(7);

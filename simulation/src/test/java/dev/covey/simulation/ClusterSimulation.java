@@ -6,29 +6,29 @@ import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
-import dev.covey.model.NodeRole;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.SeededIdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.simulation.trace.SimulationTrace;
-import dev.covey.simulation.trace.TraceNames;
-import dev.covey.simulation.trace.RowLines;
-import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.client.ScriptCommandParser;
 import dev.covey.simulation.client.ScriptLine;
+import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.logging.LoggedErrors;
 import dev.covey.simulation.master.SimulatedJobs;
 import dev.covey.simulation.network.SimulatedNetwork;
-import dev.covey.simulation.store.SimulatedRaftGroup;
 import dev.covey.simulation.store.EpochWriterChecker;
+import dev.covey.simulation.store.SimulatedRaftGroup;
 import dev.covey.simulation.time.VirtualTimeScheduler;
-import dev.covey.simulation.worker.SingletonOverlapDetector;
-import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.simulation.trace.RowLines;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
+import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.simulation.worker.SingletonOverlapDetector;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Masters;
 import java.time.Duration;
@@ -195,7 +195,9 @@ public final class ClusterSimulation {
     public void startNode(String name) {
         Resources resources = new Resources(store().view());
         Optional<String> active = world.group().leader();
-        Masters list = MasterListBuilder.signed(MasterListBuilder.of(resources, active), SimulatedCertificates::sign);
+        Masters list =
+                MasterListBuilder.signed(
+                        MasterListBuilder.of(resources, active), SimulatedCertificates::sign);
         machine(name).disk().shelf("masters").write(MastersList.text(list));
         machine(name).start();
     }

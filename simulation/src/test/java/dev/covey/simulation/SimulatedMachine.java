@@ -8,16 +8,16 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.master.SimulatedMaster;
 import dev.covey.simulation.network.SimulatedConnection;
-import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.store.MasterStore;
+import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.simulation.time.SimulatedProcess;
 import dev.covey.simulation.worker.SimulatedAgent;
+import dev.covey.simulation.worker.SimulatedBalancers;
+import dev.covey.simulation.worker.SimulatedContainers;
 import dev.covey.simulation.worker.SimulatedCore;
 import dev.covey.simulation.worker.SimulatedDisk;
-import dev.covey.simulation.worker.SimulatedContainers;
 import dev.covey.simulation.worker.SimulatedHardware;
-import dev.covey.simulation.worker.SimulatedBalancers;
 import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.server.AuthenticatedNode;
@@ -204,7 +204,8 @@ public final class SimulatedMachine {
         world.connections().removeIf(SimulatedConnection::isOver);
         world.connections().add(connection);
         boolean there = to.equals(name) || at.host().equals(world.network().host(to));
-        return connection.dial(() -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::door));
+        return connection.dial(
+                () -> world.machine(to).filter(_ -> there).flatMap(SimulatedMachine::door));
     }
 
     /** Gives the machine another address. */
@@ -214,7 +215,10 @@ public final class SimulatedMachine {
     }
 
     private Optional<SimulatedConnection.Port.Open> door() {
-        return office().map(o -> new SimulatedConnection.Port.Open(o.process(), o.master().reception()));
+        return office().map(
+                        o ->
+                                new SimulatedConnection.Port.Open(
+                                        o.process(), o.master().reception()));
     }
 
     /** Ends the process as {@code kill -9} does. The core goes on. */

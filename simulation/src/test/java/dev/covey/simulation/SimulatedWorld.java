@@ -1,15 +1,15 @@
 package dev.covey.simulation;
 
 import dev.covey.master.platform.operations.JobRegistry;
-import dev.covey.simulation.trace.SimulationTrace;
-import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.network.SimulatedConnection;
 import dev.covey.simulation.network.SimulatedNetwork;
-import dev.covey.simulation.store.SimulatedRaftGroup;
 import dev.covey.simulation.store.EpochWriterChecker;
+import dev.covey.simulation.store.SimulatedRaftGroup;
 import dev.covey.simulation.time.VirtualTimeScheduler;
-import dev.covey.simulation.worker.SingletonOverlapDetector;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
+import dev.covey.simulation.worker.SingletonOverlapDetector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.covey.simulation;
 
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.simulation.trace.RowLines;
 import dev.covey.simulation.store.SimulatedRaftGroup;
+import dev.covey.simulation.trace.RowLines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

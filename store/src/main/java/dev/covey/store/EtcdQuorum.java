@@ -2,8 +2,8 @@ package dev.covey.store;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
@@ -65,7 +65,9 @@ final class EtcdQuorum implements QuorumMembership {
         List<QuorumMember> members =
                 own.getMembersMap().keySet().stream()
                         .map(node -> member(node, own))
-                        .sorted(Comparator.comparing(QuorumMember::seat).thenComparing(QuorumMember::node))
+                        .sorted(
+                                Comparator.comparing(QuorumMember::seat)
+                                        .thenComparing(QuorumMember::node))
                         .toList();
         return new QuorumView(
                 local.node(),

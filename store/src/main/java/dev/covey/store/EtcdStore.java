@@ -7,24 +7,24 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.quorum.QuorumMembership;
-import dev.covey.runtime.store.WatchBatch;
+import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.StoreLeadership;
-import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.WatchRegistry;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
-import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.EtcdMirror;
+import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.peer.PeerDirectory;
 import dev.covey.store.peer.PeerNetwork;
@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of the database. Reads come from a {@link EtcdMirror} of the local etcd; writes are etcd
- * transactions that the active master's claim fences. Thread-safe; results arrive on virtual
+ * One member of the database. Reads come from a {@link EtcdMirror} of the local etcd; writes are
+ * etcd transactions that the active master's claim fences. Thread-safe; results arrive on virtual
  * threads.
  */
 public final class EtcdStore implements Store, AutoCloseable {
@@ -85,7 +85,11 @@ public final class EtcdStore implements Store, AutoCloseable {
         EtcdClient client = new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
         local =
                 new LocalMember(
-                        config, ids.id(), record, client, new EtcdMirror(client, this::advancedFrom));
+                        config,
+                        ids.id(),
+                        record,
+                        client,
+                        new EtcdMirror(client, this::advancedFrom));
         control = new StepLoop("store", this::control, clock);
         mirroring = new StepLoop("store-mirror", _ -> mirror(), clock);
         peers = new PeerNetwork(local, directory, sockets, control::wake, clock);
@@ -219,7 +223,8 @@ public final class EtcdStore implements Store, AutoCloseable {
         if (early.isPresent()) {
             return CompletableFuture.completedFuture(early.get());
         }
-        CommitOutcome unknown = new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
+        CommitOutcome unknown =
+                new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
         return local.client
                 .txn(prepared.txn())
                 .thenCompose(response -> outcome(prepared, response))

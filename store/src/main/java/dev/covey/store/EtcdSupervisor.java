@@ -46,7 +46,11 @@ final class EtcdSupervisor {
     private volatile String trouble = "";
 
     EtcdSupervisor(
-            LocalMember local, PeerNetwork peers, EtcdProcess process, Clock clock, IdGenerator ids) {
+            LocalMember local,
+            PeerNetwork peers,
+            EtcdProcess process,
+            Clock clock,
+            IdGenerator ids) {
         this.local = local;
         this.peers = peers;
         this.process = process;

@@ -3,9 +3,9 @@ package dev.covey.store;
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KvTransaction;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.StoreLeadership;
-import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.LeadershipNotifier;
+import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.peer.PeerNetwork;
@@ -75,7 +75,8 @@ final class LeadershipTracker implements StoreLeadership {
                 && claiming.isDone()
                 && local.mirror.isLoaded()
                 && local.config.mode() != StoreConfig.Mode.WITNESS) {
-            KvTransaction takeOver = LeaderClaim.takeOver(keys, local.node(), local.status().getTerm());
+            KvTransaction takeOver =
+                    LeaderClaim.takeOver(keys, local.node(), local.status().getTerm());
             claiming = local.client.txn(takeOver).thenCompose(this::claimed);
         }
     }

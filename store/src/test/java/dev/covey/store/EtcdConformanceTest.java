@@ -3,8 +3,8 @@ package dev.covey.store;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreConformance;
-import dev.covey.runtime.store.WatchConformance;
 import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.store.WatchConformance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,10 @@ class EtcdConformanceTest {
         cluster.active().view().list("").stream()
                 .map(row -> StoreTestDsl.delete(row.key()))
                 .gather(Gatherers.windowFixed(1000))
-                .forEach(rows -> StoreTestDsl.done(cluster.active(), rows.toArray(RowMutation[]::new)));
+                .forEach(
+                        rows ->
+                                StoreTestDsl.done(
+                                        cluster.active(), rows.toArray(RowMutation[]::new)));
     }
 
     private static List<Store> standbys() {

@@ -32,7 +32,8 @@ class HistoryCompactorTest {
                     .map(
                             id ->
                                     store.commit(
-                                            StoreTestDsl.change(StoreTestDsl.put("k", "x".repeat(400)))
+                                            StoreTestDsl.change(
+                                                            StoreTestDsl.put("k", "x".repeat(400)))
                                                     .withId(id)))
                     .gather(Gatherers.windowFixed(200))
                     .forEach(batch -> batch.forEach(StoreTestDsl::get));

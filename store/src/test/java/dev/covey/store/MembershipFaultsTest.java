@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
-import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.etcd.StoreDirectory;
 import java.nio.file.Path;
@@ -116,7 +116,9 @@ class MembershipFaultsTest {
                                                         store.commit(increment)))
                                 .toList();
                 if (attempts.stream()
-                        .anyMatch(attempt -> StoreTestDsl.get(attempt) instanceof CommitOutcome.Done)) {
+                        .anyMatch(
+                                attempt ->
+                                        StoreTestDsl.get(attempt) instanceof CommitOutcome.Done)) {
                     acknowledged.incrementAndGet();
                 }
                 TaskRunner.pause(Duration.ofMillis(100));

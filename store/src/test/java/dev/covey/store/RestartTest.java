@@ -10,9 +10,9 @@ import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RecordingWatcher;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +83,9 @@ class RestartTest {
             assertThat(text(alone.view(), "k")).isEqualTo("1");
             assertThatThrownBy(() -> StoreTestDsl.get(alone.confirmedView()))
                     .isInstanceOf(UnavailableException.class);
-            assertThat(StoreTestDsl.get(alone.commit(StoreTestDsl.change(StoreTestDsl.put("k", "2")))))
+            assertThat(
+                            StoreTestDsl.get(
+                                    alone.commit(StoreTestDsl.change(StoreTestDsl.put("k", "2")))))
                     .isInstanceOf(CommitOutcome.NotLeader.class);
         }
     }

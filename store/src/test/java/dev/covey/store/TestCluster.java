@@ -4,24 +4,24 @@ import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.ReloadableCredentials;
-import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.store.CommitOutcome;
-import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +49,8 @@ final class TestCluster implements AutoCloseable {
     private final Path root;
     private final IdGenerator ids = IdGenerator.secure();
     private final String id = ids.id();
-    private final CertificateAuthority authority = MasterKeys.generate(id, Instant.now(), ids::secret).authority();
+    private final CertificateAuthority authority =
+            MasterKeys.generate(id, Instant.now(), ids::secret).authority();
     private final List<TestMember> members = new CopyOnWriteArrayList<>();
 
     TestCluster(Path root, Duration electionTimeout) {
@@ -147,7 +148,10 @@ final class TestCluster implements AutoCloseable {
         until(
                 key + " is written",
                 () ->
-                        StoreTestDsl.get(active().commit(StoreTestDsl.change(StoreTestDsl.put(key, value))))
+                        StoreTestDsl.get(
+                                        active().commit(
+                                                        StoreTestDsl.change(
+                                                                StoreTestDsl.put(key, value))))
                                 instanceof CommitOutcome.Done);
     }
 

@@ -2,8 +2,8 @@ package dev.covey.store;
 
 import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdProcess;
 import dev.covey.store.etcd.StoreDirectory;

@@ -28,7 +28,8 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     private final StatusReporter report;
 
     /** Creates a reconciler that applies the desired load balancers through a driver. */
-    public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
+    public LoadBalancerReconciler(
+            DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
         this.desired = desired;
         this.driver = driver;
         this.report = report;

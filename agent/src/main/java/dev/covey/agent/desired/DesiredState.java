@@ -70,7 +70,9 @@ public final class DesiredState {
 
     /** Returns the items whose keys start with a prefix. */
     public synchronized Section withPrefix(String prefix) {
-        return new Section(new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)), sourceIncarnation);
+        return new Section(
+                new TreeMap<>(items.subMap(prefix, prefix + Character.MAX_VALUE)),
+                sourceIncarnation);
     }
 
     /** Returns the number of items. */

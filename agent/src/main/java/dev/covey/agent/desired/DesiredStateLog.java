@@ -1,8 +1,8 @@
 package dev.covey.agent.desired;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.disk.RecordLog;
 import dev.covey.agent.disk.AppendOnlyLog;
+import dev.covey.agent.disk.RecordLog;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.model.Epoch;
 import dev.covey.wire.SetHash;
@@ -95,7 +95,8 @@ public final class DesiredStateLog implements DesiredStateStore, AutoCloseable {
     }
 
     @Override
-    public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException {
+    public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now)
+            throws IOException {
         if (unfinished) {
             rewrite(now);
             return;

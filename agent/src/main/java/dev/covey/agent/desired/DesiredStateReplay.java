@@ -20,7 +20,8 @@ final class DesiredStateReplay {
     private final Map<String, Item> items = new HashMap<>();
     private final Map<String, Optional<Item>> open = new HashMap<>();
     private DesiredStateLog.Commit last =
-            new DesiredStateLog.Commit(SetHash.EMPTY, Epoch.NONE, new ClusterTimeEstimate.Mark(0, 0));
+            new DesiredStateLog.Commit(
+                    SetHash.EMPTY, Epoch.NONE, new ClusterTimeEstimate.Mark(0, 0));
     private boolean broken;
 
     Map<String, Item> items() {

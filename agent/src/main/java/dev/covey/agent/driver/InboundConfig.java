@@ -39,7 +39,8 @@ public record InboundConfig(
                 "something else");
         FieldChecks.range("shortIds", shortIds.size(), 1, 64);
         for (String each : shortIds) {
-            FieldChecks.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
+            FieldChecks.that(
+                    each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
         }
     }
 

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class EgressFilter {
     private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
 
-    private static final HostPrograms PROGRAMS = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private static final HostPrograms PROGRAMS =
+            new HostPrograms(System.getenv().getOrDefault("PATH", ""));
     private final ManagedDaemon core;
     private final TrafficClasses classes;
     private final Map<String, List<InetAddress>> resolved = new ConcurrentHashMap<>();

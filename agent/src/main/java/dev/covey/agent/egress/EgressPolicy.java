@@ -17,7 +17,8 @@ public record EgressPolicy(List<CidrBlock> allowed, List<NodeAddress> nodes) {
     public EgressPolicy {
         allowed = List.copyOf(allowed);
         nodes = List.copyOf(nodes);
-        nodes.forEach(node -> node.getPublicPortsList().forEach(port -> FieldChecks.port("port", port)));
+        nodes.forEach(
+                node -> node.getPublicPortsList().forEach(port -> FieldChecks.port("port", port)));
     }
 
     /** Reads the policy that a master sent; refuses a malformed one with a problem. */

@@ -56,7 +56,11 @@ public record LeasedAddress(Inet4Address address, int networkInterface) {
     private ByteBuffer request(int size, short type, short flags) {
         ByteBuffer request = NetlinkSocket.message(size);
         request.putInt(size).putShort(type).putShort(flags).putInt(1).putInt(0);
-        request.put(AF_INET).put(HOST_PREFIX_LENGTH).put((byte) 0).put((byte) 0).putInt(networkInterface);
+        request.put(AF_INET)
+                .put(HOST_PREFIX_LENGTH)
+                .put((byte) 0)
+                .put((byte) 0)
+                .putInt(networkInterface);
         for (short attribute : new short[] {IFA_LOCAL, IFA_ADDRESS}) {
             request.putShort((short) ADDRESS).putShort(attribute).put(address.getAddress());
         }

@@ -67,7 +67,8 @@ public final class SocketDiag {
         }
     }
 
-    private static ByteBuffer ask(NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
+    private static ByteBuffer ask(
+            NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
             throws IOException {
         ByteBuffer request = request(type, flags, familyOf(flow), ALL_STATES);
         request.putShort(networkOrder(flow.local().getPort()));
@@ -87,7 +88,8 @@ public final class SocketDiag {
         return found;
     }
 
-    private static void collect(byte family, int localPort, List<TcpFlow> found) throws IOException {
+    private static void collect(byte family, int localPort, List<TcpFlow> found)
+            throws IOException {
         ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
         request.putShort(networkOrder(localPort));
         try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {

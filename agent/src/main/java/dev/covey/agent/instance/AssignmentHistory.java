@@ -27,7 +27,8 @@ final class AssignmentHistory {
         for (String line : storage.read().orElse("").lines().toList()) {
             if (line.matches("[a-z0-9-]+ [0-9]{1,18}")) {
                 int blank = line.indexOf(' ');
-                incarnations.put(line.substring(0, blank), Long.parseLong(line.substring(blank + 1)));
+                incarnations.put(
+                        line.substring(0, blank), Long.parseLong(line.substring(blank + 1)));
             }
         }
     }

@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
@@ -107,7 +107,11 @@ public final class ContainerReconciler implements StepLoop.Step {
      *
      * @param memory persists which instances were assigned
      */
-    public ContainerReconciler(DesiredState desired, Ports ports, StatusReporter report, MasterAddressBook.TextStorage memory) {
+    public ContainerReconciler(
+            DesiredState desired,
+            Ports ports,
+            StatusReporter report,
+            MasterAddressBook.TextStorage memory) {
         this.desired = desired;
         this.engine = ports.engine();
         this.images = ports.images();
@@ -176,7 +180,8 @@ public final class ContainerReconciler implements StepLoop.Step {
         }
     }
 
-    private ItemStatus reconcile(InstanceItem one, Map<String, ContainerEngine.Container> containers, long now) {
+    private ItemStatus reconcile(
+            InstanceItem one, Map<String, ContainerEngine.Container> containers, long now) {
         Optional.ofNullable(containers.get(one.getId()))
                 .filter(ContainerEngine.Container::running)
                 .ifPresent(_ -> neverStarted.remove(one.getId()));
@@ -211,7 +216,9 @@ public final class ContainerReconciler implements StepLoop.Step {
 
     /** Stops an instance whose restart was requested. */
     private Optional<ContainerEngine.Container> stopForRestart(
-            InstanceItem one, Optional<ContainerEngine.Container> container, CompletableFuture<String> asked)
+            InstanceItem one,
+            Optional<ContainerEngine.Container> container,
+            CompletableFuture<String> asked)
             throws ContainerException {
         asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead.");
         if (!one.getRunning()) {
@@ -221,7 +228,8 @@ public final class ContainerReconciler implements StepLoop.Step {
         if (container.isPresent()) {
             engine.stop(one.getId());
         }
-        return container.map(before -> new ContainerEngine.Container(before.id(), false, before.exitCode()));
+        return container.map(
+                before -> new ContainerEngine.Container(before.id(), false, before.exitCode()));
     }
 
     /** Moves an instance towards its desired state and returns the resulting state. */
@@ -259,7 +267,9 @@ public final class ContainerReconciler implements StepLoop.Step {
             throw new ContainerException(
                     "It ended with %s and is started again."
                             .formatted(
-                                    container.map(ContainerEngine.Container::exitReason).orElse("code 0")));
+                                    container
+                                            .map(ContainerEngine.Container::exitReason)
+                                            .orElse("code 0")));
         }
         if (running) {
             started.remove(one.getId()); // so that a quota stop is not taken for a crash
@@ -323,7 +333,8 @@ public final class ContainerReconciler implements StepLoop.Step {
         unnamed.removeAll(wanted);
         List<String> forgotten =
                 unnamed.stream().filter(each -> !history.wasDeleted(each, said)).toList();
-        report.warnings("instances", forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
+        report.warnings(
+                "instances", forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         if (!connected.getAsBoolean()) {
             unassignedSince.clear();

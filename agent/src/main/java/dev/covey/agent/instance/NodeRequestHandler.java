@@ -28,7 +28,11 @@ public final class NodeRequestHandler implements NodeRequestListener {
     private final Semaphore free = new Semaphore(MAX_CONCURRENT);
 
     /** Creates a handler that runs requests on {@code tasks}. */
-    public NodeRequestHandler(ContainerOperations operations, RestartRequests restarts, ImageExporter images, TaskRunner tasks) {
+    public NodeRequestHandler(
+            ContainerOperations operations,
+            RestartRequests restarts,
+            ImageExporter images,
+            TaskRunner tasks) {
         this.operations = operations;
         this.restarts = restarts;
         this.images = images;

@@ -9,7 +9,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Hands users' requests to restart an instance over to the {@link ContainerReconciler}. Thread-safe. */
+/**
+ * Hands users' requests to restart an instance over to the {@link ContainerReconciler}.
+ * Thread-safe.
+ */
 public final class RestartRequests {
 
     private static final Duration BEGUN_WITHIN = Duration.ofSeconds(15);

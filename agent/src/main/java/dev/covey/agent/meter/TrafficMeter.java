@@ -31,7 +31,11 @@ public final class TrafficMeter implements StepLoop.Step {
 
     /** Creates a meter. */
     public TrafficMeter(
-            VpnDriver driver, UsageJournal journal, HeartbeatMetrics metrics, HostMetrics.Source vitals, StatusReporter report) {
+            VpnDriver driver,
+            UsageJournal journal,
+            HeartbeatMetrics metrics,
+            HostMetrics.Source vitals,
+            StatusReporter report) {
         this.driver = driver;
         this.journal = journal;
         this.metrics = metrics;

@@ -2,8 +2,8 @@ package dev.covey.agent.meter;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.covey.agent.disk.RecordLog;
 import dev.covey.agent.disk.AppendOnlyLog;
+import dev.covey.agent.disk.RecordLog;
 import dev.covey.agent.driver.TrafficReading;
 import dev.covey.agent.driver.TrafficReading.Bytes;
 import dev.covey.wire.v1.UsageBatch;
@@ -18,7 +18,8 @@ import java.util.Map;
 /**
  * Records users' traffic on the node's disk until the masters have committed it. Each method
  * returns once its change is on disk, or throws and changes nothing. At most {@value
- * UsageJournalState#MAX_SEALED} batches await their commit; further bytes are summed per user. Thread-safe.
+ * UsageJournalState#MAX_SEALED} batches await their commit; further bytes are summed per user.
+ * Thread-safe.
  */
 public final class UsageJournal implements UsageOutbox, AutoCloseable {
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The in-memory state of the {@link UsageJournal}, with one transition for each kind of record. Does no
- * I/O; not thread-safe.
+ * The in-memory state of the {@link UsageJournal}, with one transition for each kind of record.
+ * Does no I/O; not thread-safe.
  *
  * <p>Batches carry the id of the core that ran when they were sealed. Nothing is sealed for a new
  * core until the old one's batches are committed, so masters see one core at a time. Unsealed

@@ -76,7 +76,8 @@ public record HostPrograms(String path) {
             if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("timed out");
             }
-            return new RunResult(process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
+            return new RunResult(
+                    process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

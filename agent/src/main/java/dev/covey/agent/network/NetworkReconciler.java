@@ -26,7 +26,8 @@ public final class NetworkReconciler implements StepLoop.Step {
     private final StatusReporter report;
 
     /** Creates a reconciler for the networks of a desired state. */
-    public NetworkReconciler(DesiredState desired, TunnelDriver tunnels, HostsFiles files, StatusReporter report) {
+    public NetworkReconciler(
+            DesiredState desired, TunnelDriver tunnels, HostsFiles files, StatusReporter report) {
         this.desired = desired;
         this.tunnels = tunnels;
         this.files = files;

@@ -78,7 +78,8 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
      * @param directory for the client alone
      * @param report gets a warning while the client cannot be started
      */
-    public InboundProber(Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
+    public InboundProber(
+            Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
         this.client = new ProbeClient(xray, directory);
         this.report = report;
         this.tasks = tasks;

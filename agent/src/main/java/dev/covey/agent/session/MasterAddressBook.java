@@ -68,7 +68,8 @@ public final class MasterAddressBook {
      * @param own this node's local address if it is a master; dialled while there is no list, and
      *     instead of its public addresses, which it may be unable to reach
      */
-    public MasterAddressBook(TextStorage storage, AgentCertificates certificates, Optional<LocalMaster> own) {
+    public MasterAddressBook(
+            TextStorage storage, AgentCertificates certificates, Optional<LocalMaster> own) {
         this.storage = storage;
         this.certificates = certificates;
         this.own = own.map(o -> new DialTarget(o.node(), o.address()));
@@ -119,9 +120,12 @@ public final class MasterAddressBook {
             own.ifPresent(doors::add);
         }
         Map<HostPort, Long> owners =
-                doors.stream().collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
+                doors.stream()
+                        .collect(Collectors.groupingBy(DialTarget::address, Collectors.counting()));
         doors.sort(
-                Comparator.comparing((DialTarget target) -> owners.getOrDefault(target.address(), 0L) > 1)
+                Comparator.comparing(
+                                (DialTarget target) ->
+                                        owners.getOrDefault(target.address(), 0L) > 1)
                         .thenComparing(target -> target.master().equals(avoided)));
         return doors;
     }

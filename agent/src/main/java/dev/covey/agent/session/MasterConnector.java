@@ -37,7 +37,8 @@ public final class MasterConnector implements StepLoop.Step {
     private static final Logger LOG = LoggerFactory.getLogger(MasterConnector.class);
     private static final int MAX_WAITING = 4_096;
     private static final Duration STEADY = Duration.ofSeconds(2);
-    private static final ExponentialBackoff RECONNECT_BACKOFF = new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private static final ExponentialBackoff RECONNECT_BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final Duration FOR_EVER = Duration.ofHours(1);
 
     private final MasterDialer dialer;
@@ -48,7 +49,8 @@ public final class MasterConnector implements StepLoop.Step {
     private final AtomicInteger waiting = new AtomicInteger();
 
     private volatile Runnable wake = () -> {};
-    private volatile ConnectionStatus status = new ConnectionStatus(false, "", "no master dialled yet");
+    private volatile ConnectionStatus status =
+            new ConnectionStatus(false, "", "no master dialled yet");
     private volatile Optional<String> duplicate = Optional.empty();
     private long connection;
     private @Nullable MasterStream stream;
@@ -79,7 +81,11 @@ public final class MasterConnector implements StepLoop.Step {
     private record InboxEntry(long connection, Optional<FromMaster> message, String why) {}
 
     /** Creates a connector. It dials on its first step. */
-    public MasterConnector(MasterDialer dialer, MasterAddressBook book, MasterSessionHandler.Dependencies dependencies, RemovalListener removal) {
+    public MasterConnector(
+            MasterDialer dialer,
+            MasterAddressBook book,
+            MasterSessionHandler.Dependencies dependencies,
+            RemovalListener removal) {
         this.dialer = dialer;
         this.book = book;
         this.dependencies = dependencies;

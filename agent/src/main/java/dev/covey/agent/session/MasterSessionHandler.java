@@ -4,12 +4,12 @@ import static dev.covey.agent.session.EpochMarks.epoch;
 import static dev.covey.agent.session.EpochMarks.mark;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.desired.AssignmentReceiver;
-import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.meter.UsageOutbox;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
@@ -121,7 +121,8 @@ public final class MasterSessionHandler {
     private String usageCore = "";
     private long usageSent;
 
-    MasterSessionHandler(Dependencies dependencies, MasterAddressBook book, MasterStream stream, long now) {
+    MasterSessionHandler(
+            Dependencies dependencies, MasterAddressBook book, MasterStream stream, long now) {
         this.dependencies = dependencies;
         this.book = book;
         this.stream = stream;
@@ -197,12 +198,17 @@ public final class MasterSessionHandler {
             case RENEWED -> renewed(message.getRenewed());
             case MASTERS -> book.learn(message.getMasters());
             case OFFICE ->
-                    dependencies.roles()
-                            .onAssigned(message.getOffice().getMaster(), message.getOffice().getMember());
+                    dependencies
+                            .roles()
+                            .onAssigned(
+                                    message.getOffice().getMaster(),
+                                    message.getOffice().getMember());
             case TRUST -> trust(message.getTrust());
-            case ERRAND -> dependencies.requests().onRequest(message.getErrand(), stream::openReply);
+            case ERRAND ->
+                    dependencies.requests().onRequest(message.getErrand(), stream::openReply);
             case PROBES ->
-                    dependencies.probes()
+                    dependencies
+                            .probes()
                             .ifPresent(
                                     runner -> runner.start(message.getProbes(), probeReport::set));
             case MESSAGE_NOT_SET -> LOG.debug("ignoring an unknown message from a newer master");
@@ -261,7 +267,8 @@ public final class MasterSessionHandler {
             return;
         }
         askAt = now;
-        AskFull ask = AskFull.newBuilder().setAppliedHash(dependencies.desired().hash().bytes()).build();
+        AskFull ask =
+                AskFull.newBuilder().setAppliedHash(dependencies.desired().hash().bytes()).build();
         stream.send(FromAgent.newBuilder().setAskFull(ask).build());
     }
 
@@ -350,7 +357,8 @@ public final class MasterSessionHandler {
     private void trust(Trust trust) {
         renewalAt = Long.MIN_VALUE;
         try {
-            dependencies.certificates()
+            dependencies
+                    .certificates()
                     .updateTrust(
                             trust.getAuthoritiesList().stream()
                                     .map(ByteString::toByteArray)
@@ -371,7 +379,8 @@ public final class MasterSessionHandler {
 
     private void renewed(Renewed renewed) {
         try {
-            dependencies.certificates()
+            dependencies
+                    .certificates()
                     .renewed(
                             renewed.getChainList().stream().map(ByteString::toByteArray).toList(),
                             renewed.getAuthoritiesList().stream()

@@ -23,7 +23,9 @@ public final class ClusterTimeEstimate {
     private boolean known;
     private int stepsBack;
 
-    /** Creates an estimate that is unknown until {@link #synchronize} or {@link #resume} is called. */
+    /**
+     * Creates an estimate that is unknown until {@link #synchronize} or {@link #resume} is called.
+     */
     public ClusterTimeEstimate(Clock clock) {
         this.clock = clock;
     }

@@ -82,7 +82,8 @@ public final class ProcessWatchdog implements SingletonWatchdog {
      *
      * @param node the node's id
      */
-    public static ProcessWatchdog of(String node, Path home, LongSupplier clock) throws IOException {
+    public static ProcessWatchdog of(String node, Path home, LongSupplier clock)
+            throws IOException {
         Path memory = Path.of(Files.isWritable(Path.of("/run")) ? "/run/covey" : "/dev/shm/covey");
         // systemd kills a service's leftover processes, so the watchdog gets its own unit.
         List<String> launcher =

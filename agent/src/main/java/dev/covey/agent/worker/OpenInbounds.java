@@ -37,7 +37,10 @@ final class OpenInbounds {
     void refresh() throws DriverException {
         byId.clear();
         driver.served()
-                .forEach((id, served) -> byId.put(id, new OpenInbound(served.fingerprint(), served.users())));
+                .forEach(
+                        (id, served) ->
+                                byId.put(
+                                        id, new OpenInbound(served.fingerprint(), served.users())));
     }
 
     /** Closes all inbounds except the given ones. */
@@ -109,7 +112,8 @@ final class OpenInbounds {
         change(id, openInbound, leaving, coming);
     }
 
-    private void change(String id, OpenInbound openInbound, List<Long> leaving, Map<Long, String> coming)
+    private void change(
+            String id, OpenInbound openInbound, List<Long> leaving, Map<Long, String> coming)
             throws DriverException {
         if (!leaving.isEmpty()) {
             driver.removeUsers(id, leaving);

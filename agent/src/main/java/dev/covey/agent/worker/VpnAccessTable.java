@@ -96,7 +96,8 @@ final class VpnAccessTable {
                     item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
         } catch (ProblemException e) {
             String why = e.problem().message();
-            return new AssignedInbound(item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
+            return new AssignedInbound(
+                    item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
         }
     }
 

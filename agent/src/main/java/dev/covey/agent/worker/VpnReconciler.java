@@ -107,7 +107,8 @@ public final class VpnReconciler implements StepLoop.Step {
         unsaved = Optional.of(unsaved.map(before -> joined(before, changes)).orElse(changes));
     }
 
-    private static DesiredState.Changes joined(DesiredState.Changes before, DesiredState.Changes after) {
+    private static DesiredState.Changes joined(
+            DesiredState.Changes before, DesiredState.Changes after) {
         Map<String, Optional<Item>> items = new HashMap<>(before.items());
         items.putAll(after.items());
         return new DesiredState.Changes(items, after.hash(), after.epoch());
@@ -197,7 +198,8 @@ public final class VpnReconciler implements StepLoop.Step {
         table.inbounds()
                 .forEach(
                         (id, assignedInbound) ->
-                                assignedInbound.inbound()
+                                assignedInbound
+                                        .inbound()
                                         .map(driver::unsupportedReason)
                                         .orElse(Optional.of(assignedInbound.why()))
                                         .ifPresent(why -> refused.put(id, why)));
@@ -205,7 +207,8 @@ public final class VpnReconciler implements StepLoop.Step {
     }
 
     /** Reconciles one inbound. Returns the reason for a failure; empty on success. */
-    private String serveOne(String key, AssignedInbound assignedInbound, long now, long clusterMillis) {
+    private String serveOne(
+            String key, AssignedInbound assignedInbound, long now, long clusterMillis) {
         InboundFailure failure = failures.get(key);
         if (failure != null && now < failure.retryAt()) {
             return failure.why();

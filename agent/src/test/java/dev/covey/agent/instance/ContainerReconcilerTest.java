@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.agent.desired.DesiredState;
 import dev.covey.agent.host.ControlGroups;
-import dev.covey.agent.watchdog.FakeWatchdog;
-import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.watchdog.FakeWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.SingletonTimeouts;
@@ -135,7 +135,8 @@ final class ContainerReconcilerTest {
                                 () -> inTouch,
                                 restarts,
                                 leases,
-                                new InstanceLoadSampler(new ControlGroups(directory), Clock.system()),
+                                new InstanceLoadSampler(
+                                        new ControlGroups(directory), Clock.system()),
                                 disks),
                         report,
                         MasterAddressBook.TextStorage.file(directory.resolve("instances")));
@@ -366,7 +367,8 @@ final class ContainerReconcilerTest {
 
     @Test
     void aRunningContainerIsNotRestartedWhenNewMastersAddLimits() {
-        ContainerEngine.Container old = new ContainerEngine.Container("of-the-previous-version", true, 0);
+        ContainerEngine.Container old =
+                new ContainerEngine.Container("of-the-previous-version", true, 0);
         engine.containers.put("a", old);
         Item item = item(true);
         want(

@@ -36,7 +36,8 @@ final class InstanceLoadSamplerTest {
     }
 
     private InstanceLoadSampler gauge(Path proc, int port) {
-        InstanceLoadSampler sampler = new InstanceLoadSampler(new ControlGroups(root), new ContentionReader(proc), clock);
+        InstanceLoadSampler sampler =
+                new InstanceLoadSampler(new ControlGroups(root), new ContentionReader(proc), clock);
         var instance =
                 InstanceItem.newBuilder()
                         .setId("a")
@@ -83,7 +84,9 @@ final class InstanceLoadSamplerTest {
                             .formatted((100 - stolen) * second, stolen * second));
             passSecond(sampler);
         }
-        assertThat(sampler.read().getFirst().getCpuDemand()).as(name).isCloseTo(demand, within(0.01));
+        assertThat(sampler.read().getFirst().getCpuDemand())
+                .as(name)
+                .isCloseTo(demand, within(0.01));
     }
 
     @ParameterizedTest

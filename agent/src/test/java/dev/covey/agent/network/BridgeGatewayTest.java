@@ -36,7 +36,8 @@ final class BridgeGatewayTest {
 
     @Test
     void keepsItsHardwareAddressWhateverIsPluggedIn() throws Exception {
-        assertThat(new BridgeGateway(InetAddress.getByName(ADDRESS), PROGRAMS).pinMacAddress()).isTrue();
+        assertThat(new BridgeGateway(InetAddress.getByName(ADDRESS), PROGRAMS).pinMacAddress())
+                .isTrue();
 
         plug("b", "0a:00:00:00:00:20");
 
@@ -45,7 +46,8 @@ final class BridgeGatewayTest {
 
     @Test
     void hasNothingToKeepOnAnotherMachine() throws Exception {
-        assertThat(new BridgeGateway(InetAddress.getByName("192.0.2.1"), PROGRAMS).pinMacAddress()).isTrue();
+        assertThat(new BridgeGateway(InetAddress.getByName("192.0.2.1"), PROGRAMS).pinMacAddress())
+                .isTrue();
     }
 
     private void plug(String end, String hardware) throws TunnelException {

@@ -50,7 +50,9 @@ final class NetworkReconcilerTest {
 
         var _ = new NetworkReconciler(desired, new NoTunnels(), files, report).step(0);
 
-        assertThat(files.file(BridgeNames.name("node", "back"))).content().contains("10.200.0.2 db");
+        assertThat(files.file(BridgeNames.name("node", "back")))
+                .content()
+                .contains("10.200.0.2 db");
         assertThat(report.current().getWarningsList()).containsExactly("There is no wg.");
     }
 }

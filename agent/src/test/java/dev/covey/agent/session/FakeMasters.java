@@ -132,6 +132,11 @@ final class FakeMasters implements MasterDialer {
     /** The agent that talks to them. */
     static MasterSessionHandler.AgentInfo agent(FakeClock clock) {
         return new MasterSessionHandler.AgentInfo(
-                "1.2.3", "boot", List::of, Metrics::getDefaultInstance, clock, new SeededIdGenerator(7));
+                "1.2.3",
+                "boot",
+                List::of,
+                Metrics::getDefaultInstance,
+                clock,
+                new SeededIdGenerator(7));
     }
 }

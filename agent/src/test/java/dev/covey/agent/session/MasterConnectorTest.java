@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
 import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.watchdog.FakeWatchdog;
-import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.FakeWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;
@@ -113,7 +113,8 @@ final class MasterConnectorTest {
         masters.script("m2", welcoming(1, 2));
         pass(Duration.ofSeconds(3));
         assertThat(masters.dialled).containsExactly("m1", "m2");
-        assertThat(connector.status()).isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+        assertThat(connector.status())
+                .isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.watchdog.FakeWatchdog;
-import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.report.StatusReporter;
 import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.FakeWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;

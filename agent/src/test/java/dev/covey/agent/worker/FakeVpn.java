@@ -62,7 +62,8 @@ final class FakeVpn implements VpnDriver {
     public Map<String, Served> served() {
         Map<String, Served> served = new HashMap<>();
         inbounds.forEach(
-                (id, inbound) -> served.put(id, new Served(inbound.fingerprint(), Map.copyOf(of(id)))));
+                (id, inbound) ->
+                        served.put(id, new Served(inbound.fingerprint(), Map.copyOf(of(id)))));
         return served;
     }
 

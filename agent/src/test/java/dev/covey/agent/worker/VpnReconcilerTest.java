@@ -340,7 +340,8 @@ final class VpnReconcilerTest {
         }
 
         @Override
-        public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now) throws IOException {
+        public void save(DesiredState.Changes changes, ClusterTimeEstimate.Mark now)
+                throws IOException {
             if (failing) {
                 throw new IOException("the disk is full");
             }

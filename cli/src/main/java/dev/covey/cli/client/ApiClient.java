@@ -68,7 +68,11 @@ public final class ApiClient {
             if (id.equals(nameOrId) || each.path("name").asString("").equals(nameOrId)) {
                 return each.path("self").asBoolean(false)
                         ? SELF
-                        : CLUSTERS + "/" + encodeSegment(each.path("name").asString("")) + "/" + encodeSegment(id);
+                        : CLUSTERS
+                                + "/"
+                                + encodeSegment(each.path("name").asString(""))
+                                + "/"
+                                + encodeSegment(id);
             }
         }
         throw new CliException(

@@ -66,12 +66,16 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         Optional<ApiTarget> context = contexts.current();
         if (overrides.server() != null) {
             String server = base(overrides.server());
-            Optional<ApiTarget> known = local.or(() -> context).filter(t -> t.server.equals(server));
+            Optional<ApiTarget> known =
+                    local.or(() -> context).filter(t -> t.server.equals(server));
             String token =
-                    overrides.token() != null ? overrides.token() : known.map(ApiTarget::token).orElse("");
+                    overrides.token() != null
+                            ? overrides.token()
+                            : known.map(ApiTarget::token).orElse("");
             return new ApiTarget(server, token, known.or(() -> local).flatMap(ApiTarget::caFile));
         }
-        ApiTarget found = local.or(() -> context).orElseThrow(() -> noTargetError(overrides.dataDirectory()));
+        ApiTarget found =
+                local.or(() -> context).orElseThrow(() -> noTargetError(overrides.dataDirectory()));
         return overrides.token() == null
                 ? found
                 : new ApiTarget(found.server, overrides.token(), found.caFile, found.socket);

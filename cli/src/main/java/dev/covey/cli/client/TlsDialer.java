@@ -37,14 +37,18 @@ final class TlsDialer {
     static Socket dial(String host, int port, Optional<Path> caFile, int readMillis)
             throws IOException {
         SSLSocketFactory factory =
-                caFile.map(file -> TlsContexts.externalClient(certificates(file)).getSocketFactory())
+                caFile.map(
+                                file ->
+                                        TlsContexts.externalClient(certificates(file))
+                                                .getSocketFactory())
                         .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
         Socket tcp = connect(host, port);
         try {
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(readMillis);
             SSLSocket tls = (SSLSocket) factory.createSocket(tcp, host, port, true);
-            tls.setSSLParameters(caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
+            tls.setSSLParameters(
+                    caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
             tls.startHandshake();
             requireMaster(tls);
             return tls;

@@ -29,8 +29,7 @@ public final class AccountCommands {
                             TableColumn.at("NAME", "/name"),
                             TableColumn.at("ROLE", "/role"),
                             TableColumn.time("SINCE", "/createdAt"));
-            options
-                    .output()
+            options.output()
                     .list(options.client().list(ALL), table, "There are no administrators.");
         }
 
@@ -47,7 +46,8 @@ public final class AccountCommands {
                                 defaultValue = "admin",
                                 description = "Role: admin (default) or viewer.")
                         String role) {
-            var made = options.client().post(ALL, ApiRequests.body("name", name, "role", role)).json();
+            var made =
+                    options.client().post(ALL, ApiRequests.body("name", name, "role", role)).json();
             password(options, made, name);
         }
 
@@ -66,9 +66,7 @@ public final class AccountCommands {
                 options.output().document(made);
                 return;
             }
-            options
-                    .output()
-                    .note("Password for '" + name + "' (must be changed at first login):");
+            options.output().note("Password for '" + name + "' (must be changed at first login):");
             options.output().value(CellFormatter.text(made.path("password")));
         }
 
@@ -126,7 +124,8 @@ public final class AccountCommands {
                                         "Expiry date, or a duration such as 90d. Defaults to"
                                                 + " never.")
                         @Nullable String expires) {
-            String at = expires == null ? null : ApiRequests.parseInstant(expires, clock).toString();
+            String at =
+                    expires == null ? null : ApiRequests.parseInstant(expires, clock).toString();
             var body = ApiRequests.body("name", name, "role", role, "expiresAt", at);
             var made = options.client().post(ALL, body).json();
             if (options.output().isMachineReadable()) {

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,8 +48,7 @@ public final class AddressCommands {
         for (Map.Entry<String, ObjectNode> each : bodies.entrySet()) {
             answer = options.client().put(path(each.getKey()), each.getValue()).json();
         }
-        options
-                .output()
+        options.output()
                 .done(
                         answer.path("address"),
                         "Address saved. Check its status with 'covey address show'.");
@@ -118,7 +117,8 @@ public final class AddressCommands {
             Map<String, ObjectNode> bodies = new LinkedHashMap<>();
             if (virtualIp != null) {
                 bodies.put(
-                        VIRTUAL_IP, ApiRequests.body("address", virtualIp, "interface", networkInterface));
+                        VIRTUAL_IP,
+                        ApiRequests.body("address", virtualIp, "interface", networkInterface));
             }
             if (dnsName != null) {
                 if (dnsServer == null || keyFile == null) {
@@ -142,7 +142,10 @@ public final class AddressCommands {
     @Command(
             name = "delete",
             description = "Removes a stable address. Existing DNS records are not deleted.")
-    void delete(@Mixin GlobalOptions options, @Mixin ConfirmOption confirm, @Mixin DeleteOptions deleteOptions) {
+    void delete(
+            @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
+            @Mixin DeleteOptions deleteOptions) {
         Map<String, Boolean> all = new LinkedHashMap<>();
         all.put(VIRTUAL_IP, deleteOptions.virtualIp);
         all.put(DNS_NAME, deleteOptions.dnsName);

@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -82,9 +82,7 @@ public final class BackupCommands {
                             bucket.secretKey().orElse(null)));
         }
         JsonNode changed = options.client().patch(ApiRequests.of(ALL), body).json();
-        options
-                .output()
-                .done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
+        options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
     }
 
     private static int hours(String every) {
@@ -105,7 +103,8 @@ public final class BackupCommands {
                             paramLabel = "PLACE",
                             description = "Destination for this backup only.")
                     @Nullable String to) {
-        JsonNode started = options.client().post(ApiRequests.of(ALL), ApiRequests.body("to", to)).json();
+        JsonNode started =
+                options.client().post(ApiRequests.of(ALL), ApiRequests.body("to", to)).json();
         follow.await(options, started, clock);
     }
 
@@ -133,7 +132,9 @@ public final class BackupCommands {
         if (!answer.has("to")) {
             return "No destination is set. Set one with 'covey backup schedule --to ...'.";
         }
-        String next = answer.has("nextAt") ? CellFormatter.time(answer.path("nextAt")) : "on demand";
-        return "Destination: %s. Next backup: %s.".formatted(CellFormatter.text(answer.path("to")), next);
+        String next =
+                answer.has("nextAt") ? CellFormatter.time(answer.path("nextAt")) : "on demand";
+        return "Destination: %s. Next backup: %s."
+                .formatted(CellFormatter.text(answer.path("to")), next);
     }
 }

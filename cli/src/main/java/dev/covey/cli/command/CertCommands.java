@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -38,8 +38,7 @@ public final class CertCommands {
                         TableColumn.time("EXPIRES", "/expiresAt"),
                         TableColumn.at("STATE", "/state"),
                         new TableColumn("KEY", CertCommands::key));
-        options
-                .output()
+        options.output()
                 .list(
                         options.client().get(ApiRequests.of(ALL)).json(),
                         table,
@@ -49,7 +48,9 @@ public final class CertCommands {
     /** Returns the certificate's name, or a short fingerprint for a CA, which has none. */
     private static String name(JsonNode item) {
         String name = CellFormatter.text(item.path("name"));
-        return name.isEmpty() ? CellFormatter.text(item.path("fingerprint")).substring(0, BRIEF) : name;
+        return name.isEmpty()
+                ? CellFormatter.text(item.path("fingerprint")).substring(0, BRIEF)
+                : name;
     }
 
     private static String key(JsonNode item) {
@@ -77,8 +78,7 @@ public final class CertCommands {
         ObjectNode body = ApiRequests.body("directory", acme.directory, "email", acme.email);
         JsonNode cluster =
                 options.client().put(ApiRequests.of(ALL) + "/acme", body.put("agree", true)).json();
-        options
-                .output()
+        options.output()
                 .done(
                         cluster.path("acme"),
                         "The certificate is ordered. Follow the progress with 'covey operations'.");

@@ -26,8 +26,7 @@ public final class CloudCommands {
                         TableColumn.at("REGION", "/region"),
                         TableColumn.at("PROJECT", "/project"),
                         TableColumn.at("NETWORK", "/network"));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no clouds.");
     }
 
@@ -67,8 +66,7 @@ public final class CloudCommands {
                         publicNetwork,
                         "dnsZone",
                         dnsZone);
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "Cloud '%s' added. List its resources with: covey cloud show %s"

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -41,8 +41,7 @@ public final class ClusterCommands {
                         TableColumn.at("ONLINE", "/counts/online"),
                         new TableColumn("SEEN", ClusterCommands::seen),
                         TableColumn.at("ID", "/id"));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiClient.CLUSTERS), table, "There are no clusters.");
     }
 
@@ -159,14 +158,15 @@ public final class ClusterCommands {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected a number or auto, but found '%s'.".formatted(CellFormatter.quoted(size)));
+                    "Expected a number or auto, but found '%s'."
+                            .formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
         ApiClient client = options.client();
-        options
-                .output()
+        options.output()
                 .done(
-                        client.patch(client.cluster(cluster), ApiRequests.body("fixedSize", fixed)).json(),
+                        client.patch(client.cluster(cluster), ApiRequests.body("fixedSize", fixed))
+                                .json(),
                         fixed == 0
                                 ? "Cluster '%s' scales automatically.".formatted(cluster)
                                 : "Cluster '%s' is scaling to %d instances."
@@ -207,8 +207,7 @@ public final class ClusterCommands {
                         new TableColumn("AT", change -> minute(change.path("seconds").asLong(0))),
                         TableColumn.at("INSTANCES", "/size"),
                         TableColumn.at("WHY", "/why"));
-        options
-                .output()
+        options.output()
                 .list(
                         Json.object().set("items", played.path("changes")),
                         table,
@@ -235,9 +234,11 @@ public final class ClusterCommands {
     @Command(
             name = "link",
             description = "Links an existing cluster to this one. It keeps running independently.")
-    void link(@Mixin GlobalOptions options, @Mixin OperationFollower follow, @Mixin ClusterLinkOptions link) {
-        follow.await(
-                options, options.client().post(ApiClient.CLUSTERS, link.body()).json(), clock);
+    void link(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin ClusterLinkOptions link) {
+        follow.await(options, options.client().post(ApiClient.CLUSTERS, link.body()).json(), clock);
     }
 
     @Command(
@@ -291,8 +292,7 @@ public final class ClusterCommands {
         }
         confirm.ask("Unlink cluster '" + cluster + "', which keeps running");
         options.client().delete(path);
-        options
-                .output()
+        options.output()
                 .deleted(
                         cluster,
                         "Cluster '%s' keeps running and is %s here."
@@ -330,7 +330,8 @@ public final class ClusterCommands {
         ObjectNode body =
                 elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
         if (electionTimeout != null) {
-            body.put("electionTimeoutMillis", ApiRequests.parseDuration(electionTimeout).toMillis());
+            body.put(
+                    "electionTimeoutMillis", ApiRequests.parseDuration(electionTimeout).toMillis());
         }
         ObjectNode rollout = elastic.rollout(null, null);
         if (!rollout.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
-import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.output.CellFormatter;
 import java.nio.file.Path;
 import java.util.ArrayList;

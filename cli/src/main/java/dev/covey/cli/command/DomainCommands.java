@@ -27,8 +27,7 @@ public final class DomainCommands {
                         TableColumn.at("SERVES", "/serves"),
                         TableColumn.time("EXPIRES", "/expiresAt"),
                         TableColumn.at("WHY", "/why"));
-        options
-                .output()
+        options.output()
                 .list(
                         options.client().get(all(options, cluster)).json(),
                         table,
@@ -93,8 +92,7 @@ public final class DomainCommands {
                         "directory",
                         directory);
         JsonNode made = options.client().post(all(options, cluster), body).json();
-        options
-                .output()
+        options.output()
                 .done(
                         made,
                         agree

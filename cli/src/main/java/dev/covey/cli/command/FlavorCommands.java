@@ -24,8 +24,7 @@ public final class FlavorCommands {
                         new TableColumn("CPUS", f -> cpus(f.path("cpuMillis").asLong(0))),
                         TableColumn.bytes("MEMORY", "/memoryBytes"),
                         TableColumn.bytes("DISK", "/diskBytes"));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no flavors.");
     }
 
@@ -64,8 +63,7 @@ public final class FlavorCommands {
                         ApiRequests.size(memory),
                         "diskBytes",
                         disk == null ? null : ApiRequests.size(disk));
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "Flavor '" + name + "' created.");
@@ -77,8 +75,7 @@ public final class FlavorCommands {
             @Parameters(paramLabel = "FLAVOR", description = "The flavor's name or id.")
                     String name) {
         JsonNode room = options.client().get(ApiRequests.of(ALL, name) + "/room").json();
-        options
-                .output()
+        options.output()
                 .done(
                         room,
                         "There is room for "

@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.output.OutputFormat;
 import dev.covey.cli.output.OutputPrinter;
 import java.nio.file.Files;
@@ -63,7 +63,9 @@ public final class GlobalOptions {
     public ApiClient client() {
         if (client == null) {
             ApiTarget.Overrides overrides = new ApiTarget.Overrides(server, token, dataDirectory);
-            client = new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser())).forCluster(cluster);
+            client =
+                    new ApiClient(ApiTarget.find(overrides, LoginContexts.ofUser()))
+                            .forCluster(cluster);
         }
         return client;
     }

@@ -36,9 +36,9 @@ public final class ImageCommands {
                         new TableColumn(
                                 "STATE",
                                 i -> i.path("whole").asBoolean(false) ? "ready" : "incomplete"),
-                        new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
-        options
-                .output()
+                        new TableColumn(
+                                "DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no images.");
     }
 
@@ -62,8 +62,7 @@ public final class ImageCommands {
                 begun(options, name, digest)
                         .orElseGet(
                                 () ->
-                                        options
-                                                .client()
+                                        options.client()
                                                 .post(
                                                         ApiRequests.of(ALL),
                                                         ApiRequests.body(
@@ -74,9 +73,7 @@ public final class ImageCommands {
                                                 .json());
         String place = ApiRequests.of(ALL, CellFormatter.text(image.path("id")));
         file.send(options.client(), place + "/content");
-        options
-                .output()
-                .done(options.client().get(place).json(), "Image '" + name + "' is ready.");
+        options.output().done(options.client().get(place).json(), "Image '" + name + "' is ready.");
     }
 
     @Command(name = "pull", description = "Pulls an image from a registry for the whole cluster.")
@@ -113,8 +110,7 @@ public final class ImageCommands {
     }
 
     private static Optional<JsonNode> begun(GlobalOptions options, String name, String digest) {
-        return options
-                .client()
+        return options.client()
                 .list(ApiRequests.of(ALL))
                 .path("items")
                 .valueStream()

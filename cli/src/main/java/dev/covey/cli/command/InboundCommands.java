@@ -51,8 +51,7 @@ public final class InboundCommands {
                         TableColumn.at("STATE", "/status/state"),
                         TableColumn.at("ONLINE", "/online"),
                         TableColumn.at("WHY", "/status/why"));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no inbounds.");
     }
 
@@ -115,8 +114,7 @@ public final class InboundCommands {
                         allowList.given());
         var made = options.client().post(ApiRequests.of(ALL) + forced(force), body).json();
         explain(options, body, false);
-        options
-                .output()
+        options.output()
                 .done(
                         made,
                         "Inbound '%s' is on node '%s', port %s."
@@ -178,7 +176,8 @@ public final class InboundCommands {
         if (probes != null) {
             body.putObject("labels").put("probes", probes ? null : "off");
         }
-        var changed = options.client().patch(ApiRequests.of(ALL, name) + forced(force), body).json();
+        var changed =
+                options.client().patch(ApiRequests.of(ALL, name) + forced(force), body).json();
         explain(options, body, port != null || masquerade != null);
         options.output().done(changed, "Inbound '" + name + "' is updated.");
     }
@@ -194,8 +193,7 @@ public final class InboundCommands {
                             description = "Show what would be removed without changing anything.")
                     boolean plan) {
         if (plan) {
-            options
-                    .output()
+            options.output()
                     .show(options.client().delete(ApiRequests.of(ALL, name) + "?plan=true").json());
             return;
         }
@@ -211,11 +209,11 @@ public final class InboundCommands {
     /** Tells the operator what an accepted request means for users. */
     private static void explain(GlobalOptions options, JsonNode request, boolean linkChanged) {
         if (!request.path("allowedNetworks").isEmpty()) {
-            options
-                    .output()
+            options.output()
                     .note(
                             "Warning: every user of this inbound can now reach %s on all ports, from behind your firewall."
-                                    .formatted(CellFormatter.text(request.path("allowedNetworks"))));
+                                    .formatted(
+                                            CellFormatter.text(request.path("allowedNetworks"))));
         }
         if (linkChanged) {
             options.output().note(REFRESH_NOTE);

@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -46,7 +46,10 @@ public final class InstanceCommands {
                         TableColumn.at("WHY", "/status/why"));
         globalOptions
                 .output()
-                .list(globalOptions.client().list(ApiRequests.of(ALL)), table, "There are no instances.");
+                .list(
+                        globalOptions.client().list(ApiRequests.of(ALL)),
+                        table,
+                        "There are no instances.");
     }
 
     private static String ports(JsonNode instance) {
@@ -208,7 +211,10 @@ public final class InstanceCommands {
             labels.put("protected", "true");
         }
         JsonNode changed =
-                globalOptions.client().patch(ApiRequests.of(ALL, name), ApiRequests.body("labels", labels)).json();
+                globalOptions
+                        .client()
+                        .patch(ApiRequests.of(ALL, name), ApiRequests.body("labels", labels))
+                        .json();
         globalOptions
                 .output()
                 .done(
@@ -223,7 +229,9 @@ public final class InstanceCommands {
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.")
                     String name) {
         var _ = globalOptions.client().post(ApiRequests.of(ALL, name) + ":restart", Json.object());
-        globalOptions.output().done(ApiRequests.body("name", name), "Instance '" + name + "' is restarted.");
+        globalOptions
+                .output()
+                .done(ApiRequests.body("name", name), "Instance '" + name + "' is restarted.");
     }
 
     @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
@@ -238,7 +246,8 @@ public final class InstanceCommands {
             @Parameters(index = "1", paramLabel = "IMAGE", description = "Name of the new image.")
                     String image) {
         var body = ApiRequests.body("name", image);
-        JsonNode started = globalOptions.client().post(ApiRequests.of(ALL, name) + "/snapshots", body).json();
+        JsonNode started =
+                globalOptions.client().post(ApiRequests.of(ALL, name) + "/snapshots", body).json();
         follow.await(globalOptions, started, clock);
     }
 
@@ -262,7 +271,8 @@ public final class InstanceCommands {
                     String name,
             @Mixin LogOptions options) {
         String path = ApiRequests.of(ALL, name) + "/log" + options.query();
-        return new InstanceOutputPrinter(System.out, System.err).copy(globalOptions.client().events(path), id -> {});
+        return new InstanceOutputPrinter(System.out, System.err)
+                .copy(globalOptions.client().events(path), id -> {});
     }
 
     @Command(name = "exec", description = "Runs a command in an instance.")
@@ -279,17 +289,23 @@ public final class InstanceCommands {
                             description = "Command to run. Defaults to /bin/sh.")
                     @Nullable List<String> command) {
         List<String> run = command == null ? List.of("/bin/sh") : command;
-        return new ExecSession(globalOptions.client(), ApiRequests.of(ALL, name) + "/commands").run(run);
+        return new ExecSession(globalOptions.client(), ApiRequests.of(ALL, name) + "/commands")
+                .run(run);
     }
 
-    private void run(GlobalOptions globalOptions, WaitOptions waitOptions, String name, boolean running) {
+    private void run(
+            GlobalOptions globalOptions, WaitOptions waitOptions, String name, boolean running) {
         var body = ApiRequests.body("running", running);
         JsonNode changed = globalOptions.client().patch(ApiRequests.of(ALL, name), body).json();
         end(globalOptions, waitOptions, changed, running ? "Running" : "Stopped");
     }
 
     /** Waits until the instance reaches the desired state or fails, then prints the result. */
-    private void end(GlobalOptions globalOptions, WaitOptions waitOptions, JsonNode instance, String wanted) {
+    private void end(
+            GlobalOptions globalOptions,
+            WaitOptions waitOptions,
+            JsonNode instance,
+            String wanted) {
         String id = CellFormatter.text(instance.path("id"));
         String name = CellFormatter.text(instance.path("name"));
         JsonNode now = instance;

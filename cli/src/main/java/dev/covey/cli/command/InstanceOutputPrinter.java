@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.EventStreamReader;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.CellFormatter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,8 @@ record InstanceOutputPrinter(OutputStream output, OutputStream errors) {
             case "end" -> {
                 return Optional.of(item.path("code").asInt(0));
             }
-            case "failure" -> throw new CliException(ExitCode.FAILED, CellFormatter.text(item.path("why")));
+            case "failure" ->
+                    throw new CliException(ExitCode.FAILED, CellFormatter.text(item.path("why")));
             default -> {}
         }
         return Optional.empty();

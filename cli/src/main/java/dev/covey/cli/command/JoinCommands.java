@@ -71,7 +71,8 @@ final class JoinCommands {
         }
         if (infoOptions.revoke != null) {
             options.client().delete(ApiRequests.of(ALL, infoOptions.revoke));
-            options.output().deleted(infoOptions.revoke, "Join string " + infoOptions.revoke + " revoked.");
+            options.output()
+                    .deleted(infoOptions.revoke, "Join string " + infoOptions.revoke + " revoked.");
             return;
         }
         var body =
@@ -88,8 +89,7 @@ final class JoinCommands {
         }
         options.output().note("On the new server, as root:\n");
         options.output().note("  " + CellFormatter.text(made.path("command")) + "\n");
-        options
-                .output()
+        options.output()
                 .note("If Covey is already installed, run 'covey join' with this join string:");
         options.output().value(CellFormatter.text(made.path("joinString")));
     }
@@ -109,8 +109,10 @@ final class JoinCommands {
                         TableColumn.at("USES", "/uses"),
                         TableColumn.at("USED BY", "/status/usedBy"),
                         new TableColumn("APPROVAL", JoinCommands::approval));
-        options
-                .output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no join strings.");
+        options.output()
+                .list(
+                        options.client().list(ApiRequests.of(ALL)),
+                        table,
+                        "There are no join strings.");
     }
 }

@@ -16,9 +16,11 @@ public final class KeypairCommands {
 
     @Command(name = "list", description = "Lists keypairs.")
     void list(@Mixin GlobalOptions options) {
-        TextTable table = new TextTable(TableColumn.at("NAME", "/name"), TableColumn.at("PUBLIC KEY", "/publicKey"));
-        options
-                .output()
+        TextTable table =
+                new TextTable(
+                        TableColumn.at("NAME", "/name"),
+                        TableColumn.at("PUBLIC KEY", "/publicKey"));
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no keypairs.");
     }
 
@@ -33,8 +35,7 @@ public final class KeypairCommands {
                             description = "Public key file (default: ${DEFAULT-VALUE}).")
                     Path file) {
         var body = ApiRequests.body("name", name, "publicKey", TextFile.read(file).strip());
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "Added keypair '" + name + "'.");

@@ -38,7 +38,8 @@ final class LinkCommands {
         ArrayNode items = answer.putArray("items");
         for (JsonNode node : nodes.path("items")) {
             for (JsonNode link : node.path("links")) {
-                ObjectNode item = items.addObject().put("node", CellFormatter.text(node.path("name")));
+                ObjectNode item =
+                        items.addObject().put("node", CellFormatter.text(node.path("name")));
                 item.set("number", link.path("number"));
                 item.set("address", link.path("address"));
                 item.set("priority", link.path("priority"));

@@ -25,9 +25,11 @@ public final class LoadBalancerCommands {
                         new TableColumn("INSTANCES", LoadBalancerCommands::members),
                         TableColumn.at("WHY", "/why"),
                         TableColumn.at("ID", "/id"));
-        options
-                .output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no load balancers.");
+        options.output()
+                .list(
+                        options.client().list(ApiRequests.of(ALL)),
+                        table,
+                        "There are no load balancers.");
     }
 
     private static String members(JsonNode balancer) {

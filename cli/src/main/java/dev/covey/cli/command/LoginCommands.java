@@ -1,10 +1,10 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
-import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,12 +24,12 @@ final class LoginCommands {
         }
         try {
             String server = ApiTarget.base(options.server);
-            ApiTarget target = new ApiTarget(server, options.token, Optional.ofNullable(authorities));
+            ApiTarget target =
+                    new ApiTarget(server, options.token, Optional.ofNullable(authorities));
             new ApiClient(target).get("/v1/session");
             String ca = authorities == null ? "" : Files.readString(authorities);
             LoginContexts.ofUser().save(server, options.token, ca);
-            options
-                    .output()
+            options.output()
                     .done(Json.object().put("server", server), "Logged in to " + server + ".");
         } catch (IOException e) {
             throw new CliException(

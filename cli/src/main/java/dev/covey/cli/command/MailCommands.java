@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +52,7 @@ public final class MailCommands {
         ObjectNode body = smtpOptions.body();
         body.put("from", from);
         to.forEach(body.withArray("to")::add);
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().put(MAIL, body).json(),
                         "Mail is set up. Try it with 'covey mail test'.");
@@ -88,7 +87,8 @@ public final class MailCommands {
 
         ObjectNode body() {
             ObjectNode body =
-                    ApiRequests.body("server", server, "port", port, "security", security, "user", user);
+                    ApiRequests.body(
+                            "server", server, "port", port, "security", security, "user", user);
             if (passwordFromInput) {
                 body.put("password", SecretReader.fromInput());
             }
@@ -99,9 +99,10 @@ public final class MailCommands {
     @Command(name = "test", description = "Sends a test email and prints the server's reply.")
     void test(@Mixin GlobalOptions options) {
         JsonNode answer = options.client().post(MAIL + ":test", ApiRequests.body()).json();
-        options
-                .output()
-                .done(answer, "The mail server replied: " + CellFormatter.text(answer.path("answer")));
+        options.output()
+                .done(
+                        answer,
+                        "The mail server replied: " + CellFormatter.text(answer.path("answer")));
     }
 
     @Command(name = "delete", description = "Turns email off.")

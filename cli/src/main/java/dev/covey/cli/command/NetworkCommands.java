@@ -23,8 +23,7 @@ public final class NetworkCommands {
                         TableColumn.at("NAME", "/name"),
                         TableColumn.at("RANGE", "/range"),
                         new TableColumn("INSTANCES", NetworkCommands::members));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no networks.");
     }
 
@@ -33,7 +32,11 @@ public final class NetworkCommands {
                 ", ",
                 network.path("instances")
                         .valueStream()
-                        .map(i -> CellFormatter.text(i.path("name")) + " " + CellFormatter.text(i.path("address")))
+                        .map(
+                                i ->
+                                        CellFormatter.text(i.path("name"))
+                                                + " "
+                                                + CellFormatter.text(i.path("address")))
                         .toList());
     }
 
@@ -49,12 +52,10 @@ public final class NetworkCommands {
                                             + " range.")
                     @Nullable String range) {
         JsonNode made =
-                options
-                        .client()
+                options.client()
                         .post(ApiRequests.of(ALL), ApiRequests.body("name", name, "range", range))
                         .json();
-        options
-                .output()
+        options.output()
                 .done(
                         made,
                         "Network '%s' created with range %s."

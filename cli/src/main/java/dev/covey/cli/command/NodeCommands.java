@@ -96,7 +96,10 @@ public final class NodeCommands {
                                             + " witness or observer.")
                     String role) {
         ObjectNode wish = ApiRequests.body("name", name, "role", role);
-        follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), wish), clock);
+        follow.await(
+                globalOptions,
+                target.send(globalOptions.client(), ApiRequests.of(ALL), wish),
+                clock);
     }
 
     @Command(name = "approve", description = "Approves a pending join request.")
@@ -159,14 +162,18 @@ public final class NodeCommands {
                             paramLabel = "K=V",
                             description = "Label to set; repeatable. K= removes it.")
                     @Nullable Map<String, String> labels) {
-        Integer milli = coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
+        Integer milli =
+                coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
         var body =
                 ApiRequests.body(
                         "zone", zone,
                         "role", role,
                         "publicAddress", publicAddress,
                         "coefficientMilli", milli,
-                        "standInSeconds", standIn == null ? null : ApiRequests.parseDuration(standIn).toSeconds());
+                        "standInSeconds",
+                                standIn == null
+                                        ? null
+                                        : ApiRequests.parseDuration(standIn).toSeconds());
         if (labels != null) {
             ObjectNode changes = body.putObject("labels");
             labels.forEach((k, v) -> changes.put(k, v.isEmpty() ? null : v));
@@ -216,7 +223,10 @@ public final class NodeCommands {
     void drain(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
+        var changed =
+                globalOptions
+                        .client()
+                        .post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is drained.");
     }
 
@@ -224,7 +234,10 @@ public final class NodeCommands {
     void maintenance(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
+        var changed =
+                globalOptions
+                        .client()
+                        .post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
     }
 
@@ -234,7 +247,10 @@ public final class NodeCommands {
     void resume(
             @Mixin GlobalOptions globalOptions,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
+        var changed =
+                globalOptions
+                        .client()
+                        .post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
         globalOptions.output().done(changed.json(), "Node '" + node + "' is back in service.");
     }
 
@@ -254,7 +270,11 @@ public final class NodeCommands {
         if (plan) {
             globalOptions
                     .output()
-                    .show(globalOptions.client().delete(ApiRequests.of(ALL, node) + "?plan=true").json());
+                    .show(
+                            globalOptions
+                                    .client()
+                                    .delete(ApiRequests.of(ALL, node) + "?plan=true")
+                                    .json());
             return;
         }
         confirm.ask("Remove node '" + node + "' permanently");

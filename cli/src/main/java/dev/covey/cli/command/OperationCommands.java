@@ -40,9 +40,11 @@ public final class OperationCommands {
                         TableColumn.at("STATE", "/status/state"),
                         TableColumn.at("BY", "/actor"),
                         TableColumn.time("STARTED", "/createdAt"));
-        options
-                .output()
-                .list(options.client().list(ApiRequests.of(ALL)), table, "There are no operations.");
+        options.output()
+                .list(
+                        options.client().list(ApiRequests.of(ALL)),
+                        table,
+                        "There are no operations.");
     }
 
     @Command(name = "show", description = "Shows one operation with its stages and log.")
@@ -59,7 +61,8 @@ public final class OperationCommands {
             code(options, id);
             return;
         }
-        ObjectNode operation = Json.readObject(options.client().get(ApiRequests.of(ALL, id)).body());
+        ObjectNode operation =
+                Json.readObject(options.client().get(ApiRequests.of(ALL, id)).body());
         if (options.output().isMachineReadable()) {
             options.output().document(operation);
             return;
@@ -73,8 +76,7 @@ public final class OperationCommands {
                         TableColumn.at("STATE", "/state"),
                         TableColumn.at("MESSAGE", "/message"));
         options.output().lines(stages.lines(operation.at("/status/stages")));
-        options
-                .output()
+        options.output()
                 .lines(operation.at("/status/log").valueStream().map(CellFormatter::text).toList());
     }
 
@@ -95,7 +97,8 @@ public final class OperationCommands {
             @Parameters(paramLabel = "CODE", description = "The eight-digit confirmation code.")
                     String code) {
         var confirmed =
-                options.client().post(ApiRequests.of(ALL, id) + ":confirm", ApiRequests.body("code", code));
+                options.client()
+                        .post(ApiRequests.of(ALL, id) + ":confirm", ApiRequests.body("code", code));
         follow.await(options, confirmed.json(), clock);
     }
 
@@ -127,7 +130,8 @@ public final class OperationCommands {
     void cancel(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
-        var changed = options.client().post(ApiRequests.of(ALL, id) + ":cancel", ApiRequests.body());
+        var changed =
+                options.client().post(ApiRequests.of(ALL, id) + ":cancel", ApiRequests.body());
         options.output().done(changed.json(), "Operation " + id + " is being cancelled.");
     }
 }

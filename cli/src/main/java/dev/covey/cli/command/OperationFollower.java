@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import java.time.InstantSource;
@@ -47,7 +47,9 @@ final class OperationFollower {
                 globalOptions,
                 clock,
                 "operations",
-                item -> item.path("id").asString("").equals(id) && ended(globalOptions.output(), item),
+                item ->
+                        item.path("id").asString("").equals(id)
+                                && ended(globalOptions.output(), item),
                 "The operation is still running after %s. See 'covey operation show %s'."
                         .formatted(patience.timeout, id));
     }

@@ -2,12 +2,12 @@ package dev.covey.cli.command;
 
 import static dev.covey.cli.command.QuorumCommands.fact;
 
+import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.EventStreamReader;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -44,7 +44,8 @@ final class OverviewCommands {
     }
 
     private static StatusReport ask(GlobalOptions globalOptions) {
-        return QuorumCommands.ask(globalOptions, globalOptions.client().get(ApiRequests.cluster()).json());
+        return QuorumCommands.ask(
+                globalOptions, globalOptions.client().get(ApiRequests.cluster()).json());
     }
 
     private static List<String> facts(JsonNode c, JsonNode masters) {
@@ -158,7 +159,8 @@ final class OverviewCommands {
         Deque<String> before = new ArrayDeque<>();
         boolean synced = false;
         try (EventStreamReader events =
-                new EventStreamReader(globalOptions.client().events(ApiRequests.of("events") + "?watch=true"))) {
+                new EventStreamReader(
+                        globalOptions.client().events(ApiRequests.of("events") + "?watch=true"))) {
             for (var event = events.next(); event.isPresent(); event = events.next()) {
                 String name = event.get().name();
                 if (name.equals("synced")) {

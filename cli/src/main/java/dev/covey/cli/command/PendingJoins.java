@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -57,14 +57,15 @@ final class PendingJoins {
                                     named.isEmpty() ? "none does" : named.size() + " do"));
         }
         JsonNode request = named.getFirst();
-        String path = ApiRequests.of(JoinCommands.ALL, CellFormatter.text(request.path("joinString")));
+        String path =
+                ApiRequests.of(JoinCommands.ALL, CellFormatter.text(request.path("joinString")));
         var body = ApiRequests.body("request", CellFormatter.text(request.path("id")));
         var changed = options.client().post(path + ":" + verb, body);
-        options
-                .output()
+        options.output()
                 .done(
                         changed.json(),
-                        sentence.formatted(machine, CellFormatter.text(request.path("fingerprint"))));
+                        sentence.formatted(
+                                machine, CellFormatter.text(request.path("fingerprint"))));
     }
 
     private static boolean is(JsonNode request, String field, String text) {

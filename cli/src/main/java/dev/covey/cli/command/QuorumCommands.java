@@ -2,8 +2,8 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;

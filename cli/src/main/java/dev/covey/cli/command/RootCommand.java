@@ -77,7 +77,8 @@ public final class RootCommand {
     }
 
     @Command(name = "join-info", description = "Creates a join string for adding a server.")
-    void joinInfo(@Mixin GlobalOptions globalOptions, @Mixin JoinCommands.JoinInfoOptions infoOptions) {
+    void joinInfo(
+            @Mixin GlobalOptions globalOptions, @Mixin JoinCommands.JoinInfoOptions infoOptions) {
         JoinCommands.joinInfo(globalOptions, infoOptions);
     }
 

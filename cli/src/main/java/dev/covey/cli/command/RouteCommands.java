@@ -22,8 +22,7 @@ public final class RouteCommands {
                         TableColumn.at("ALGORITHM", "/algorithm"),
                         TableColumn.at("INBOUNDS", "/status/inbounds"),
                         TableColumn.at("LIVE", "/status/live"));
-        options
-                .output()
+        options.output()
                 .list(options.client().list(ApiRequests.of(ALL)), table, "There are no routes.");
     }
 
@@ -46,8 +45,7 @@ public final class RouteCommands {
                                     "Balancing algorithm: leastLoaded (default) or roundRobin.")
                     @Nullable String algorithm) {
         var body = ApiRequests.body("name", name, "algorithm", algorithm);
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "Route '" + name + "' created.");
@@ -65,8 +63,7 @@ public final class RouteCommands {
                             description = "Balancing algorithm: leastLoaded or roundRobin.")
                     @Nullable String algorithm) {
         var body = ApiRequests.body("name", other, "algorithm", algorithm);
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().patch(ApiRequests.of(ALL, name), body).json(),
                         "Route '" + name + "' is updated.");

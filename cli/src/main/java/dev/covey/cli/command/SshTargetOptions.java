@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +43,8 @@ final class SshTargetOptions {
         if (!matcher.matches()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected [USER@]HOST[:PORT], but found '%s'.".formatted(CellFormatter.quoted(target)));
+                    "Expected [USER@]HOST[:PORT], but found '%s'."
+                            .formatted(CellFormatter.quoted(target)));
         }
         String port = matcher.group(3);
         ObjectNode server =

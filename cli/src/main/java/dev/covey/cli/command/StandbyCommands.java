@@ -26,13 +26,13 @@ public final class StandbyCommands {
     void status(@Mixin GlobalOptions options) {
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
-        for (JsonNode member : options.client().get(ApiRequests.of("masters")).json().path("items")) {
+        for (JsonNode member :
+                options.client().get(ApiRequests.of("masters")).json().path("items")) {
             if (member.path("observer").asBoolean(false)) {
                 items.add(member);
             }
         }
-        options
-                .output()
+        options.output()
                 .list(
                         answer,
                         TABLE,

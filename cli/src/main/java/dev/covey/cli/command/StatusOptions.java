@@ -16,14 +16,13 @@ public final class StatusOptions {
 
     /** How long to wait for each master; between a second and a minute. */
     public Duration timeout() {
-        return Duration.ofSeconds(Math.clamp(ApiRequests.parseDuration(timeout).toSeconds(), 1, 60));
+        return Duration.ofSeconds(
+                Math.clamp(ApiRequests.parseDuration(timeout).toSeconds(), 1, 60));
     }
 
     /** Examines the cluster from this machine's node; empty if the command is about another. */
     Optional<StatusReport> examine(GlobalOptions options) {
         Duration wait = timeout();
-        return options
-                .statusSource()
-                .map(source -> source.examine(options.dataDirectory(), wait));
+        return options.statusSource().map(source -> source.examine(options.dataDirectory(), wait));
     }
 }

@@ -45,8 +45,7 @@ public final class UserCommands {
                         new TableColumn("EXPIRES", u -> orNever(u.path("expiresAt"))),
                         TableColumn.at("ONLINE", "/online"),
                         TableColumn.at("NOTE", "/note"));
-        options
-                .output()
+        options.output()
                 .list(
                         options.client().list(ApiRequests.of(ALL) + ApiRequests.query("q", search)),
                         table,
@@ -85,8 +84,7 @@ public final class UserCommands {
                     @Nullable String note) {
         ObjectNode body = body(limit, expires, routes, note);
         body.put("name", name);
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().post(ApiRequests.of(ALL), body).json(),
                         "User '%s' created. Get their link with: covey user link %s"
@@ -130,8 +128,7 @@ public final class UserCommands {
         if (enabled != null) {
             body.put("enabled", enabled);
         }
-        options
-                .output()
+        options.output()
                 .done(
                         options.client().patch(ApiRequests.of(ALL, name), body).json(),
                         "User '" + name + "' is updated.");
@@ -157,8 +154,7 @@ public final class UserCommands {
         if (options.output().isMachineReadable()) {
             options.output().document(links);
         } else if (direct) {
-            options
-                    .output()
+            options.output()
                     .lines(
                             links.path("links")
                                     .valueStream()
@@ -191,7 +187,8 @@ public final class UserCommands {
     void reset(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
-        var changed = options.client().post(ApiRequests.of(ALL, name) + ":reset", ApiRequests.body());
+        var changed =
+                options.client().post(ApiRequests.of(ALL, name) + ":reset", ApiRequests.body());
         options.output().done(changed.json(), "User '" + name + "' had their data usage reset.");
     }
 
@@ -201,9 +198,9 @@ public final class UserCommands {
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "USER", description = "The user's name or id.") String name) {
         confirm.ask("Revoke all links of user '" + name + "'");
-        var changed = options.client().post(ApiRequests.of(ALL, name) + ":revoke", ApiRequests.body());
-        options
-                .output()
+        var changed =
+                options.client().post(ApiRequests.of(ALL, name) + ":revoke", ApiRequests.body());
+        options.output()
                 .done(
                         changed.json(),
                         "User '%s' has a new link: covey user link %s".formatted(name, name));

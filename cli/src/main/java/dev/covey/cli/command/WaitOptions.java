@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.EventStreamReader;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.client.CliException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +43,8 @@ final class WaitOptions {
         Instant end = clock.instant().plus(ApiRequests.parseDuration(timeout));
         for (int tries = 0; tries < MAX_TRIES && clock.instant().isBefore(end); tries++) {
             try (EventStreamReader events =
-                    new EventStreamReader(options.client().events(ApiRequests.of(list) + "?watch=true"))) {
+                    new EventStreamReader(
+                            options.client().events(ApiRequests.of(list) + "?watch=true"))) {
                 var event = events.next(() -> clock.instant().isBefore(end));
                 while (event.isPresent()) {
                     if (wanted.test(event.get().item())) {

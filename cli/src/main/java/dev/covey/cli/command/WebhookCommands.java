@@ -1,7 +1,7 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -52,13 +52,14 @@ public final class WebhookCommands {
                     boolean secretFromInput) {
         String secret = secretFromInput ? SecretReader.fromInput() : secret();
         JsonNode answer =
-                options
-                        .client()
-                        .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity))
+                options.client()
+                        .put(
+                                WEBHOOK,
+                                ApiRequests.body(
+                                        "url", url, "secret", secret, "severity", severity))
                         .json();
         String told = "Webhook saved. Try it with 'covey webhook test'.";
-        options
-                .output()
+        options.output()
                 .done(
                         answer,
                         secretFromInput

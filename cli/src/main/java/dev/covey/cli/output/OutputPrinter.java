@@ -88,7 +88,9 @@ public final class OutputPrinter {
     /** Prints a document in the chosen format. */
     public void document(JsonNode answer) {
         out.println(
-                format == OutputFormat.YAML ? String.join("\n", YamlWriter.lines(answer)) : Json.text(answer));
+                format == OutputFormat.YAML
+                        ? String.join("\n", YamlWriter.lines(answer))
+                        : Json.text(answer));
         out.flush();
     }
 

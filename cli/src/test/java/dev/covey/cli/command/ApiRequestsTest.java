@@ -33,8 +33,10 @@ final class ApiRequestsTest {
         for (String bad :
                 List.of("", "-1", "1X", "10 potatoes", "5iB", "1e9", "99999999999999999999G")) {
             assertThatThrownBy(() -> ApiRequests.size(bad)).isInstanceOf(RuntimeException.class);
-            assertThatThrownBy(() -> ApiRequests.parseDuration(bad)).isInstanceOf(CliException.class);
-            assertThatThrownBy(() -> ApiRequests.parseInstant(bad, AT)).isInstanceOf(CliException.class);
+            assertThatThrownBy(() -> ApiRequests.parseDuration(bad))
+                    .isInstanceOf(CliException.class);
+            assertThatThrownBy(() -> ApiRequests.parseInstant(bad, AT))
+                    .isInstanceOf(CliException.class);
         }
     }
 

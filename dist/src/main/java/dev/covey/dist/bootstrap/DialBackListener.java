@@ -44,7 +44,8 @@ final class DialBackListener implements AutoCloseable {
     }
 
     /** Starts listening on the ports. */
-    static DialBackListener open(String listen, NodePorts ports, DialProof proof, TaskRunner tasks) {
+    static DialBackListener open(
+            String listen, NodePorts ports, DialProof proof, TaskRunner tasks) {
         DialBackListener listener = new DialBackListener(proof, tasks);
         for (int port : List.of(ports.https(), ports.agents(), ports.raft())) {
             listener.open(listen, port);

@@ -76,7 +76,8 @@ final class JoinConnectivityCheck {
                                                 .formatted(master.name())));
         collect(there.stream().flatMap(this::out).toList(), MAX_OUT);
         if (asMember) {
-            try (DialBackListener listener = DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
+            try (DialBackListener listener =
+                    DialBackListener.open(plan.listen(), plan.ports(), proof, tasks)) {
                 ObjectNode body = request.deepCopy().put("nonce", proof.text());
                 collect(
                         there.stream()
@@ -143,7 +144,8 @@ final class JoinConnectivityCheck {
         }
     }
 
-    private static CheckMessage unreached(AdvertisedMember master, NodeLink link, Use use, String why, boolean needed) {
+    private static CheckMessage unreached(
+            AdvertisedMember master, NodeLink link, Use use, String why, boolean needed) {
         return new CheckMessage(
                 "Expected to reach %s '%s' from here on link%d, %s, TCP port %d (%s), but: %s. Start it, or open that port there for this machine."
                         .formatted(
@@ -157,14 +159,16 @@ final class JoinConnectivityCheck {
                 needed);
     }
 
-    private Call<List<CheckMessage>> back(AdvertisedMember master, ObjectNode body, DialBackListener listener) {
+    private Call<List<CheckMessage>> back(
+            AdvertisedMember master, ObjectNode body, DialBackListener listener) {
         HostPort at = Optional.ofNullable(open.get(master.name())).orElseThrow();
         return new Call<>(
                 () -> dialledBack(master, at, body, listener),
                 List.of(unasked(master, "it does not answer in time")));
     }
 
-    private List<CheckMessage> dialledBack(AdvertisedMember master, HostPort at, ObjectNode body, DialBackListener listener) {
+    private List<CheckMessage> dialledBack(
+            AdvertisedMember master, HostPort at, ObjectNode body, DialBackListener listener) {
         try {
             List<CheckMessage> all = new ArrayList<>();
             for (JsonNode found : client.send(at, "/v1/join:dial", body).path("results")) {

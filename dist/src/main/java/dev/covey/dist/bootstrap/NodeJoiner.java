@@ -1,13 +1,13 @@
 package dev.covey.dist.bootstrap;
 
-import dev.covey.model.NodeLink;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.IdentityDirectory;
@@ -17,10 +17,10 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.DialProof;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -152,8 +152,10 @@ public final class NodeJoiner {
     private List<String> dial(
             JoinClient client, NodePlan plan, boolean member, JsonNode check, ObjectNode body) {
         try (TaskRunner tasks = new TaskRunner("join")) {
-            JoinConnectivityCheck connectivityCheck = new JoinConnectivityCheck(client, plan, member, tasks);
-            List<AdvertisedMember> masters = check.path("masters").valueStream().map(AdvertisedMember::of).toList();
+            JoinConnectivityCheck connectivityCheck =
+                    new JoinConnectivityCheck(client, plan, member, tasks);
+            List<AdvertisedMember> masters =
+                    check.path("masters").valueStream().map(AdvertisedMember::of).toList();
             connectivityCheck.run(masters, body, DialProof.generate(IdGenerator.secure()::secret));
             connectivityCheck.notes().forEach(notes);
             return connectivityCheck.faults();
@@ -248,7 +250,9 @@ public final class NodeJoiner {
         var chain = reply.chain().stream().map(c -> PemCodec.certificate(bytes(c))).toList();
         TrustBundle bundle =
                 new TrustBundle(
-                        reply.authorities().stream().map(c -> PemCodec.certificate(bytes(c))).toList());
+                        reply.authorities().stream()
+                                .map(c -> PemCodec.certificate(bytes(c)))
+                                .toList());
         identities.store(new NodeIdentity(key, chain, bundle));
         reply.sealedKeys()
                 .map(box -> MasterKeys.unwrap(bytes(box), key, bundle))

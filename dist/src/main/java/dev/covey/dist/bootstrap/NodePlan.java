@@ -1,13 +1,13 @@
 package dev.covey.dist.bootstrap;
 
-import dev.covey.dist.preflight.ProvidedCertificate;
 import dev.covey.dist.preflight.AddressDetector;
 import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.dist.preflight.ProvidedCertificate;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +64,10 @@ public record NodePlan(
                             + " both.");
         }
         return certificate
-                .map(file -> ProvidedCertificate.faults(file, key.orElseThrow(), publicAddress, now))
+                .map(
+                        file ->
+                                ProvidedCertificate.faults(
+                                        file, key.orElseThrow(), publicAddress, now))
                 .orElse(List.of());
     }
 

@@ -153,7 +153,9 @@ public final class PackageBuilder {
 
     private synchronized Path packed() throws IOException {
         String architecture = architecture();
-        Path file = cacheDirectory.resolve("covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
+        Path file =
+                cacheDirectory.resolve(
+                        "covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
         Files.createDirectories(cacheDirectory);
         try (FileChannel turn = FileChannel.open(cacheDirectory.resolve("packing"), CREATE, WRITE);
                 FileLock _ = turn.lock()) {

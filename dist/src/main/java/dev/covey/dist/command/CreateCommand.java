@@ -51,7 +51,8 @@ final class CreateCommand implements Runnable {
     static String bootstrap(DataDirectory directory, String name, NodePlan plan, boolean noWorker) {
         IdGenerator ids = IdGenerator.secure();
         String password = PasswordPolicy.generate(ids::secret);
-        Set<NodeRole> roles = noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
+        Set<NodeRole> roles =
+                noWorker ? Set.of(NodeRole.MASTER) : Set.of(NodeRole.MASTER, NodeRole.WORKER);
         NodePlan.check(plan.faults(directory.root(), roles, Clock.system().instant()));
         new ClusterBootstrap(Clock.system(), ids).bootstrap(directory, name, plan, roles, password);
         return password;

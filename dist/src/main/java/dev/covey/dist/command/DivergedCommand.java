@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.contact.ReplicaPosition;
@@ -52,7 +52,8 @@ final class DivergedCommand implements Runnable {
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
         NodeFile node = NodeRunner.requireNode(directory);
-        ReplicaPosition.ForcedRecovery recovery = new ExclusionCheck(directory, clock).find(node.nodeId());
+        ReplicaPosition.ForcedRecovery recovery =
+                new ExclusionCheck(directory, clock).find(node.nodeId());
         try (DirectoryLock _ = lock(directory)) {
             show(recovery, DivergedChanges.of(directory.store(), node.nodeId(), recovery.had()));
         }

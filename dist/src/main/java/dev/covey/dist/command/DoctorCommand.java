@@ -1,16 +1,16 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.StatusOptions;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.dist.directory.DataDirectory;
-import dev.covey.dist.doctor.DoctorChecks;
 import dev.covey.dist.doctor.CheckResult;
 import dev.covey.dist.doctor.CheckResult.Verdict;
+import dev.covey.dist.doctor.DoctorChecks;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.util.List;
@@ -34,7 +34,8 @@ final class DoctorCommand implements Runnable {
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        List<CheckResult> findings = new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
+        List<CheckResult> findings =
+                new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         for (CheckResult result : findings) {

@@ -1,7 +1,7 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.bootstrap.NodeJoiner;
 import dev.covey.dist.bootstrap.NodePlan;
@@ -54,7 +54,8 @@ class JoinCommand implements Runnable {
         JoinString parsed = JoinString.parse(string.equals("-") ? fromInput() : string);
         check(parsed);
         DataDirectory here = new DataDirectory(connection.dataDirectory());
-        Optional<WitnessSlot> seat = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
+        Optional<WitnessSlot> seat =
+                leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
         DataDirectory directory = seat.map(WitnessSlot::directory).orElse(here);
         seat.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
         if (!leaveCurrent && resumed(directory, parsed, seat.isPresent())) {
@@ -62,7 +63,8 @@ class JoinCommand implements Runnable {
         }
         List<String> known = leaveCurrent ? List.of() : occupied(directory);
         NodePlan plan = options.plan();
-        NodeJoiner joiner = new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
+        NodeJoiner joiner =
+                new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
         plan.warnings().forEach(connection.output()::note);
         if (dryRun) {
             tellOf(joiner.check(parsed, directory, plan, known));

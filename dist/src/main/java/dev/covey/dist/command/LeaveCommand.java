@@ -1,11 +1,11 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.LeaveClient;
-import dev.covey.dist.contact.ExclusionCheck;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.NodeHealth;
@@ -59,7 +59,8 @@ final class LeaveCommand implements Runnable {
         Clock clock = Clock.system();
         // A master that a recovery excluded is already removed, and its requests are rejected.
         boolean outside =
-                node.master() && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
+                node.master()
+                        && new ExclusionCheck(directory, clock).check(node.nodeId()).isPresent();
         if (!outside) {
             new LeaveClient(new KnownMasters(directory, clock)).ask(force);
         }
@@ -97,7 +98,9 @@ final class LeaveCommand implements Runnable {
                     new Problem.Conflict(
                             "votes_elsewhere",
                             "Expected this machine to vote in no other cluster, but it votes in '%s', too. Run 'covey leave --yes --data-dir %s' first."
-                                    .formatted(NodeRunner.requireNode(other).clusterName(), other.root())));
+                                    .formatted(
+                                            NodeRunner.requireNode(other).clusterName(),
+                                            other.root())));
         }
     }
 

@@ -127,8 +127,8 @@ final class NodeOptions {
 
     /**
      * Applies the options to an existing node's file and returns whether it needs a restart.
-     * Rejects settings that cannot be changed locally. {@link #syncToCluster} sends the changes to the
-     * cluster.
+     * Rejects settings that cannot be changed locally. {@link #syncToCluster} sends the changes to
+     * the cluster.
      */
     boolean change(DataDirectory directory) {
         NodeFile node = NodeRunner.requireNode(directory);

@@ -1,8 +1,8 @@
 package dev.covey.dist.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
@@ -54,7 +54,9 @@ final class NodeRunner {
         try (DirectoryLock _ = directory.lock()) {
             try (RunningNode node = start(directory, file);
                     OtherClusters _ =
-                            file.witness() ? OtherClusters.start(directory, InstallDirectory.find()) : null) {
+                            file.witness()
+                                    ? OtherClusters.start(directory, InstallDirectory.find())
+                                    : null) {
                 if (stopDaemons) {
                     node.stopCoreOnClose();
                 }
@@ -85,7 +87,9 @@ final class NodeRunner {
         requireNode(directory);
         SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         Optional<String> holder = directory.holder();
-        if (holder.isEmpty() || restart || !SystemService.runs(InstallDirectory.find(), holder.get())) {
+        if (holder.isEmpty()
+                || restart
+                || !SystemService.runs(InstallDirectory.find(), holder.get())) {
             if (holder.isPresent() && !service.installed()) {
                 throw new ProblemException(
                         new Problem.Conflict(

@@ -41,7 +41,8 @@ final class ReconnectCommand implements Runnable {
             throw conflict(
                     "is_master", "Expected a worker, but '%s' is a master.".formatted(node.name()));
         }
-        HostPort at = HostPort.parse("master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
+        HostPort at =
+                HostPort.parse("master", master, NodePorts.at(NodePorts.DEFAULT_BASE).agents());
         SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         boolean runs = directory.holder().isPresent();
         if (runs && !service.installed()) {

@@ -1,7 +1,7 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.contact.EpochClient;
@@ -12,8 +12,8 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.dist.recovery.PlanText;
 import dev.covey.dist.recovery.RecoveryPlan;
-import dev.covey.dist.recovery.StoreSwitchover;
 import dev.covey.dist.recovery.RecoveryPlanner;
+import dev.covey.dist.recovery.StoreSwitchover;
 import dev.covey.dist.service.SystemService;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -66,7 +66,8 @@ class RecoverCommand implements Runnable {
         if (!yes) {
             RecoveryPlan plan =
                     runs
-                            ? planner.planFromApi(NodeRunner.client(directory)).orElseThrow(planner::unread)
+                            ? planner.planFromApi(NodeRunner.client(directory))
+                                    .orElseThrow(planner::unread)
                             : read(planner);
             show(plan, true);
             requireAllowed(plan);

@@ -1,7 +1,7 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.BucketOptions;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.PassphraseOption;
@@ -9,9 +9,9 @@ import dev.covey.cli.output.OutputPrinter;
 import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.dist.recovery.BackupRestorer;
 import dev.covey.dist.recovery.CopiedDirectory;
 import dev.covey.dist.recovery.FetchedBackup;
-import dev.covey.dist.recovery.BackupRestorer;
 import dev.covey.master.backups.BackupArchive;
 import dev.covey.master.backups.S3Credentials;
 import dev.covey.model.BackupSchedule;

@@ -1,7 +1,7 @@
 package dev.covey.dist.command;
 
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.program.InstallDirectory;

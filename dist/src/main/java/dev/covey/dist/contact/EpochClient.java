@@ -70,7 +70,8 @@ public final class EpochClient {
          *
          * @param staleSeconds time since a majority last confirmed its data; absent with quorum
          */
-        record Answer(String id, ReplicaPosition reach, OptionalLong staleSeconds) implements EpochReply {}
+        record Answer(String id, ReplicaPosition reach, OptionalLong staleSeconds)
+                implements EpochReply {}
 
         /**
          * The master did not respond.

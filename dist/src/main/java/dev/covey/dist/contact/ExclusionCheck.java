@@ -34,7 +34,8 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
         Optional<ReplicaPosition.ForcedRecovery> found = Optional.empty();
         for (EpochReply reply : new EpochClient(masters.identity(), clock).ask(others)) {
             switch (reply) {
-                case EpochReply.Answer answer -> found = found.or(() -> answer.reach().recoveryExcluding(self));
+                case EpochReply.Answer answer ->
+                        found = found.or(() -> answer.reach().recoveryExcluding(self));
                 case EpochReply.NoAnswer noAnswer -> silent.add(noAnswer.why());
             }
         }

@@ -71,13 +71,16 @@ public final class KnownMasters {
     private static Known known(Master master) {
         return new Known(
                 master.getId(),
-                HostPort.parse("https", master.getHttps(), NodePorts.at(NodePorts.DEFAULT_BASE).https()),
+                HostPort.parse(
+                        "https", master.getHttps(), NodePorts.at(NodePorts.DEFAULT_BASE).https()),
                 IntStream.range(0, master.getAddressesCount())
                         .mapToObj(master::getAddresses)
                         .map(
                                 a ->
                                         HostPort.parse(
-                                                "agents", a, NodePorts.at(NodePorts.DEFAULT_BASE).agents()))
+                                                "agents",
+                                                a,
+                                                NodePorts.at(NodePorts.DEFAULT_BASE).agents()))
                         .toList());
     }
 

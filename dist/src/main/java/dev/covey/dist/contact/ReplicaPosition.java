@@ -39,7 +39,11 @@ public record ReplicaPosition(
      * @param had the state of the survivor's log
      */
     public record ForcedRecovery(
-            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {
+            long incarnation,
+            Instant at,
+            String survivor,
+            List<String> lost,
+            RecoveryRecord.LogPosition had) {
 
         /** Copies the list. */
         public ForcedRecovery {

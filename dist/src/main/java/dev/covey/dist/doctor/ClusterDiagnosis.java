@@ -2,8 +2,8 @@ package dev.covey.dist.doctor;
 
 import dev.covey.cli.command.StatusReport;
 import dev.covey.dist.directory.NodeFile;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The health of the cluster, derived from one {@link ClusterObservation}. All status commands print from
- * it, so they agree.
+ * The health of the cluster, derived from one {@link ClusterObservation}. All status commands print
+ * from it, so they agree.
  */
 final class ClusterDiagnosis {
 

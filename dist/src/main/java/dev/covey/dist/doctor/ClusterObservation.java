@@ -16,7 +16,9 @@ import tools.jackson.databind.JsonNode;
  * @param probes the ports that this machine and the answering masters tried, by who tried them
  */
 record ClusterObservation(
-        LocalNodeState self, Map<String, MasterReply> replies, Map<String, List<PortProbe>> probes) {
+        LocalNodeState self,
+        Map<String, MasterReply> replies,
+        Map<String, List<PortProbe>> probes) {
 
     Stream<JsonNode> answers() {
         return replies.values().stream()

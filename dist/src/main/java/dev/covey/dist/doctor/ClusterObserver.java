@@ -110,7 +110,8 @@ final class ClusterObserver {
                 .toList();
     }
 
-    private Future<MasterReply> ask(Known master, String host, NodeIdentity identity, TaskRunner tasks) {
+    private Future<MasterReply> ask(
+            Known master, String host, NodeIdentity identity, TaskRunner tasks) {
         HostPort address = new HostPort(host, master.https().port());
         var task =
                 new FutureTask<>(

@@ -47,7 +47,8 @@ public final class DoctorChecks {
                             "there is none in " + directory.root(),
                             "Create one with 'covey up' or 'covey join', or set --data-dir."));
         }
-        ClusterObservation seen = new ClusterObserver(directory, node.get(), clock, timeout).observe();
+        ClusterObservation seen =
+                new ClusterObserver(directory, node.get(), clock, timeout).observe();
         List<CheckResult> findings = new ArrayList<>(new ClusterDiagnosis(seen).findings());
         if (seen.hasQuorum()) {
             findings.addAll(cluster(seen.best().at("/cluster/status")));
@@ -83,7 +84,10 @@ public final class DoctorChecks {
                         .flatMap(
                                 epochReply ->
                                         epochReply instanceof EpochClient.EpochReply.Answer answer
-                                                ? answer.reach().recoveryExcluding(seen.self().id()).stream()
+                                                ? answer
+                                                        .reach()
+                                                        .recoveryExcluding(seen.self().id())
+                                                        .stream()
                                                 : Stream.empty())
                         .findFirst()
                         .map(
@@ -150,7 +154,9 @@ public final class DoctorChecks {
         if (seconds > 60) {
             return CheckResult.bad("clock", found, remedy);
         }
-        return seconds > 5 ? CheckResult.warn("clock", found, remedy) : CheckResult.ok("clock", found);
+        return seconds > 5
+                ? CheckResult.warn("clock", found, remedy)
+                : CheckResult.ok("clock", found);
     }
 
     private CheckResult certificate() {
@@ -168,7 +174,8 @@ public final class DoctorChecks {
         }
         Duration life = Duration.between(from, until);
         return Duration.between(now, until).compareTo(life.dividedBy(10)) < 0
-                ? CheckResult.warn("certificate", found, "It should have been renewed: see 'agent'.")
+                ? CheckResult.warn(
+                        "certificate", found, "It should have been renewed: see 'agent'.")
                 : CheckResult.ok("certificate", found);
     }
 

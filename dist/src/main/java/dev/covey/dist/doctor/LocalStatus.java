@@ -36,7 +36,8 @@ public final class LocalStatus implements StatusReport.Source {
                     true);
         }
         return new ClusterDiagnosis(
-                        new ClusterObserver(directory, directory.node().orElseThrow(), clock, timeout)
+                        new ClusterObserver(
+                                        directory, directory.node().orElseThrow(), clock, timeout)
                                 .observe())
                 .report();
     }

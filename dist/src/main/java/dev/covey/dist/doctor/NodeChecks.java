@@ -22,7 +22,8 @@ record NodeChecks(ClusterObservation seen) {
         Optional<String> duplicate = seen.self().duplicate();
         if (duplicate.isPresent()) {
             // A copy lacks the node's address, too, but it must not take that address over.
-            findings.add(CheckResult.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
+            findings.add(
+                    CheckResult.bad("identity", duplicate.get(), MasterConnector.DUPLICATE_REMEDY));
             return findings;
         }
         findings.add(address());
@@ -68,7 +69,9 @@ record NodeChecks(ClusterObservation seen) {
                 .or(space::alert)
                 .map(alert -> CheckResult.of("disk", alert))
                 .orElseGet(
-                        () -> CheckResult.ok("disk", space.freeBytes() / 1_000_000 + " MB are free"));
+                        () ->
+                                CheckResult.ok(
+                                        "disk", space.freeBytes() / 1_000_000 + " MB are free"));
     }
 
     private CheckResult session(NodeHealth health) {
@@ -79,7 +82,9 @@ record NodeChecks(ClusterObservation seen) {
         String remedy =
                 "It reconnects by itself once it reaches the agents' port of an active master.";
         boolean lost = seen.node(seen.self().id()).at("/status/state").asString("").equals("Lost");
-        return lost ? CheckResult.bad("agent", found, remedy) : CheckResult.warn("agent", found, remedy);
+        return lost
+                ? CheckResult.bad("agent", found, remedy)
+                : CheckResult.warn("agent", found, remedy);
     }
 
     /** The links as the cluster has them; the node's own file keeps those of its join. */
@@ -132,7 +137,8 @@ record NodeChecks(ClusterObservation seen) {
             }
         }
         return CheckResult.ok(
-                "address", links().stream().map(NodeLink::address).collect(Collectors.joining(", ")));
+                "address",
+                links().stream().map(NodeLink::address).collect(Collectors.joining(", ")));
     }
 
     private CheckResult moved(NodeLink gone) {

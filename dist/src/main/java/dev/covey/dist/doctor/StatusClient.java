@@ -1,16 +1,16 @@
 package dev.covey.dist.doctor;
 
 import dev.covey.cli.client.ApiReply;
-import dev.covey.cli.client.SingleRequest;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.SingleRequest;
 import dev.covey.cli.client.UnixSocket;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -56,7 +56,8 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
             tcp.setSoTimeout(millis(timeout));
             SSLContext context =
                     TlsContexts.context(
-                            new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                            new ReloadingKeyManager(
+                                    new ReloadableCredentials(identity.credentials())),
                             new MasterTrustManager(identity::authorities, master::equals));
             SSLSocket tls =
                     (SSLSocket)

@@ -1,12 +1,12 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.master.certificates.ChallengeAnswers;
+import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.certificates.ChallengeAnswers;
+import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -93,7 +93,8 @@ final class AcmeChallengeListener implements AutoCloseable {
 
     /** Falls back to a fresh read, because a standby may not have replicated the token yet. */
     private Optional<String> known(String token) {
-        return in(reader.local(), token).or(() -> reader.fresh().flatMap(current -> in(current, token)));
+        return in(reader.local(), token)
+                .or(() -> reader.fresh().flatMap(current -> in(current, token)));
     }
 
     private static Optional<String> in(Resources resources, String token) {

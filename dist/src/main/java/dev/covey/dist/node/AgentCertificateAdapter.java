@@ -1,13 +1,13 @@
 package dev.covey.dist.node;
 
-import dev.covey.wire.CertificateMessages;
 import dev.covey.agent.session.AgentCertificates;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.pki.x509.PemCodec;
+import dev.covey.wire.CertificateMessages;
 import dev.covey.wire.v1.Held;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -66,7 +66,10 @@ final class AgentCertificateAdapter implements AgentCertificates {
 
     @Override
     public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
-        identity().renewed(chain.stream().map(PemCodec::certificate).toList(), authorities(authorities));
+        identity()
+                .renewed(
+                        chain.stream().map(PemCodec::certificate).toList(),
+                        authorities(authorities));
         masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::becomeMaster);
     }
 

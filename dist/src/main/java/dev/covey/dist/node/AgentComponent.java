@@ -8,24 +8,22 @@ import dev.covey.agent.driver.VpnDriver;
 import dev.covey.agent.health.HostMonitor;
 import dev.covey.agent.host.BootClock;
 import dev.covey.agent.host.ControlGroups;
-import dev.covey.agent.host.LocalAddresses;
 import dev.covey.agent.host.HostMetrics;
 import dev.covey.agent.host.HostMetricsReader;
-import dev.covey.agent.instance.NodeRequestHandler;
+import dev.covey.agent.host.LocalAddresses;
 import dev.covey.agent.instance.ContainerOperations;
-import dev.covey.agent.instance.DiskQuotaEnforcer;
-import dev.covey.agent.instance.InstanceLoadSampler;
-import dev.covey.agent.instance.ImageExporter;
 import dev.covey.agent.instance.ContainerReconciler;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.ImageExporter;
+import dev.covey.agent.instance.InstanceLoadSampler;
 import dev.covey.agent.instance.LogArchive;
+import dev.covey.agent.instance.NodeRequestHandler;
 import dev.covey.agent.instance.RestartRequests;
-import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.instance.docker.DockerClientWarmup;
-import dev.covey.agent.watchdog.SingletonLeases;
-import dev.covey.agent.watchdog.ProcessWatchdog;
-import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.instance.docker.DockerEngine;
 import dev.covey.agent.meter.HeartbeatMetrics;
 import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.meter.UsageJournal;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.network.NetworkReconciler;
 import dev.covey.agent.network.wireguard.WireGuardDriver;
@@ -34,6 +32,8 @@ import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
 import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.ProcessWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.worker.VpnReconciler;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.health.HealthServer;
@@ -71,7 +71,10 @@ final class AgentComponent implements AutoCloseable {
     private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
 
     static AgentComponent start(
-            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end) {
+            NodeContext context,
+            MasterLinks links,
+            NodeRoleManager manager,
+            Consumer<Problem> end) {
         try {
             return new AgentComponent(context, links, manager, end);
         } catch (IOException e) {
@@ -94,14 +97,17 @@ final class AgentComponent implements AutoCloseable {
         ClusterTimeEstimate time = new ClusterTimeEstimate(context.clock());
         driver = new DriverFactory(context).vpn();
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, vitals(), report);
-        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
+        AgentCertificateAdapter certificates =
+                new AgentCertificateAdapter(context, manager::shouldBeMaster);
         HostsFiles files = new HostsFiles(context.node().nodeId(), directory.resolve("names"));
         DockerEngine engine = stack.add(docker(files));
         RestartRequests restarts = new RestartRequests();
         leases = createLeases();
         proxy = haproxy(directory);
         tunnels = wireGuard(directory);
-        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+        sampler =
+                new InstanceLoadSampler(
+                        new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
         MasterSessionHandler.Dependencies dependencies =
                 new MasterSessionHandler.Dependencies(
                         self(links),
@@ -116,7 +122,8 @@ final class AgentComponent implements AutoCloseable {
                         Optional.of(stack.add(new DriverFactory(context).prober(report))));
         manager.onTrouble(now -> report.warnings("master", now));
         MasterAddressBook book =
-                new MasterAddressBook(context.directory().masters(), certificates, Optional.of(own()));
+                new MasterAddressBook(
+                        context.directory().masters(), certificates, Optional.of(own()));
         connector = new MasterConnector(links, book, dependencies, why -> end.accept(removed(why)));
         monitor(report, manager);
         VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
@@ -171,7 +178,8 @@ final class AgentComponent implements AutoCloseable {
 
     private NodeRequestHandler attendant(ContainerOperations operations, RestartRequests restarts) {
         Path passing = context.directory().agent().resolve("images");
-        return new NodeRequestHandler(operations, restarts, new ImageExporter(operations, passing), context.tasks());
+        return new NodeRequestHandler(
+                operations, restarts, new ImageExporter(operations, passing), context.tasks());
     }
 
     /** Creates the loops that depend only on the desired state. */
@@ -203,10 +211,15 @@ final class AgentComponent implements AutoCloseable {
         Path socket = context.directory().ready().resolveSibling("podman.sock");
         if (System.getenv("COVEY_TRAIN") != null) {
             Path own = socket.resolveSibling("rehearsal.sock");
-            context.tasks().execute(() -> DockerClientWarmup.run(own, files, context.tasks(), context.clock()));
+            context.tasks()
+                    .execute(
+                            () ->
+                                    DockerClientWarmup.run(
+                                            own, files, context.tasks(), context.clock()));
         }
         LogArchive logs =
-                new LogArchive(context.directory().agent().resolve("instance-logs"), context.clock());
+                new LogArchive(
+                        context.directory().agent().resolve("instance-logs"), context.clock());
         loop("instance-logs", logs).start();
         return new DockerEngine(
                 context.node().nodeId(), socket, files, logs, System.getenv(), context.clock());
@@ -230,7 +243,11 @@ final class AgentComponent implements AutoCloseable {
     }
 
     private ContainerReconciler keeper(
-            DesiredState desired, DockerEngine engine, RestartRequests restarts, DiskQuotaEnforcer disks, StatusReporter report)
+            DesiredState desired,
+            DockerEngine engine,
+            RestartRequests restarts,
+            DiskQuotaEnforcer disks,
+            StatusReporter report)
             throws IOException {
         HostMetrics hostMetrics = vitals().read(context.clock().nanos());
         Capacity capacity =
@@ -254,13 +271,15 @@ final class AgentComponent implements AutoCloseable {
                         sampler,
                         disks),
                 report,
-                MasterAddressBook.TextStorage.file(context.directory().agent().resolve("instances")));
+                MasterAddressBook.TextStorage.file(
+                        context.directory().agent().resolve("instances")));
     }
 
     private SingletonLeases createLeases() throws IOException {
         BootClock clock = new BootClock(Path.of("/proc/uptime"));
         return new SingletonLeases(
-                clock, ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), clock));
+                clock,
+                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), clock));
     }
 
     private StepLoop loop(String name, StepLoop.Step step) {
@@ -273,7 +292,8 @@ final class AgentComponent implements AutoCloseable {
      */
     private MasterAddressBook.LocalMaster own() {
         NodeFile node = context.node();
-        return new MasterAddressBook.LocalMaster(node.nodeId(), node.localEndpoint(node.ports().agents()));
+        return new MasterAddressBook.LocalMaster(
+                node.nodeId(), node.localEndpoint(node.ports().agents()));
     }
 
     private static Problem removed(String why) {

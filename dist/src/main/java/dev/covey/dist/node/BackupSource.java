@@ -2,9 +2,9 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.BuildVersion;
+import dev.covey.master.backups.BackupArchive;
 import dev.covey.master.backups.BackupJob;
 import dev.covey.master.backups.BackupTargetResolver;
-import dev.covey.master.backups.BackupArchive;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
@@ -34,7 +34,8 @@ record BackupSource(NodeContext context, EtcdStore store, InstantSource time) {
 
         StoreView view = store.confirmedView().toCompletableFuture().join();
         return new BackupArchive(
-                new BackupArchive.Origin(node.clusterId(), node.nodeId(), time.instant(), BuildVersion.text()),
+                new BackupArchive.Origin(
+                        node.clusterId(), node.nodeId(), time.instant(), BuildVersion.text()),
                 keyStore.authorities(),
                 keyStore.masterKeys(),
                 view.keys());

@@ -17,7 +17,9 @@ record BootstrappedClusterLinker(LocalApiClient own) implements RemoteBootstrapJ
     public String link(String name, String host, String caDigest, String token) {
         ObjectNode body = Json.object().put("name", name);
         body.putObject("link")
-                .put("address", new HostPort(host, NodePorts.at(NodePorts.DEFAULT_BASE).https()).toString())
+                .put(
+                        "address",
+                        new HostPort(host, NodePorts.at(NodePorts.DEFAULT_BASE).https()).toString())
                 .put("caDigest", caDigest)
                 .put("token", token);
         try {

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.ExclusionCheck;
+import dev.covey.dist.contact.KnownMasters;
 import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

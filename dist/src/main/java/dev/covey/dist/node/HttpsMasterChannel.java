@@ -2,8 +2,8 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.contact.KnownMasters;
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
-import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.wire.link.ForwardedService;
 import java.io.IOException;
@@ -92,7 +92,9 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private Optional<byte[]> attempt(KnownMasters.Known master, String path, byte[] json) {
         HttpClient client = clients.computeIfAbsent(master.id(), this::newClient);
         try {
-            URI uri = KnownMasters.uri(links.to(master.id(), ForwardedService.API, master.https()), path);
+            URI uri =
+                    KnownMasters.uri(
+                            links.to(master.id(), ForwardedService.API, master.https()), path);
             HttpRequest request =
                     HttpRequest.newBuilder(uri)
                             .header("Content-Type", "application/json")

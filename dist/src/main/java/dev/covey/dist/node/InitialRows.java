@@ -1,17 +1,17 @@
 package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.AccessRole;
+import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
@@ -26,7 +26,12 @@ final class InitialRows {
 
     /** Returns the transaction that initializes the store, or empty if it is initialized. */
     static Optional<StoreTransaction> of(
-            StoreView view, NodeFile node, String keyPin, String passwordHash, Instant now, IdGenerator ids) {
+            StoreView view,
+            NodeFile node,
+            String keyPin,
+            String passwordHash,
+            Instant now,
+            IdGenerator ids) {
         if (view.get(new Key(Kind.CLUSTER, node.clusterId()).specRow()).isPresent()) {
             return Optional.empty();
         }
@@ -43,7 +48,8 @@ final class InitialRows {
                 now,
                 new AuditSpec("root@" + node.name(), "cluster.create", "", node.clusterName()));
         return Optional.of(
-                StoreTransaction.of(builder.conditions(), builder.changes(), "genesis", "new cluster"));
+                StoreTransaction.of(
+                        builder.conditions(), builder.changes(), "genesis", "new cluster"));
     }
 
     private static NodeSpec first(NodeFile node, String keyPin) {

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.certificates.PublicCertificate;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.x509.P256Key;

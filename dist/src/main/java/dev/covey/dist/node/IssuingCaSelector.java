@@ -1,14 +1,14 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.certificates.ClusterTrust;
 import dev.covey.master.certificates.ClusterTrust.Anchor;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreRow;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

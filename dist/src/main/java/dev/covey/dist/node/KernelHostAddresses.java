@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.agent.host.LeasedAddress;
 import dev.covey.agent.host.ArpClient;
+import dev.covey.agent.host.LeasedAddress;
 import dev.covey.master.addresses.HostAddresses;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;

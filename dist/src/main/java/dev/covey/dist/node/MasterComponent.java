@@ -1,56 +1,56 @@
 package dev.covey.dist.node;
 
-import dev.covey.pki.Sha256Digests;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.AddressDetector;
-import dev.covey.master.certificates.DomainCertificateJob;
-import dev.covey.master.certificates.PublicCertificateJob;
-import dev.covey.master.wiring.ApiDependencies;
-import dev.covey.master.wiring.MasterApi;
-import dev.covey.master.platform.auth.LocalRoot;
-import dev.covey.master.platform.forwarding.HttpsMasterForwarder;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.membership.JoinCommandFormatter;
-import dev.covey.master.vpn.TlsProbe;
-import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.operations.JobRegistry;
-import dev.covey.master.platform.operations.JobCommandRunner;
-import dev.covey.master.elastic.ElasticWorkerJoinJob;
-import dev.covey.master.elastic.ElasticWorkerLeaveJob;
-import dev.covey.master.dispatch.MasterListBuilder;
 import dev.covey.master.addresses.ZoneServer;
-import dev.covey.master.instances.NodeRequestBroker;
-import dev.covey.master.instances.ImageReceiver;
-import dev.covey.master.instances.ImagePullJob;
-import dev.covey.master.instances.SnapshotJob;
-import dev.covey.master.fleet.LinkCheckJob;
-import dev.covey.master.fleet.RemoteClient;
-import dev.covey.master.openstack.ServerSnapshotJob;
-import dev.covey.master.membership.ssh.RemoteBootstrapJob;
-import dev.covey.master.wiring.ControlPlane;
-import dev.covey.master.wiring.StepScheduler;
-import dev.covey.master.wiring.MasterContext;
-import dev.covey.master.elastic.RolloutJob;
 import dev.covey.master.certificates.AuthorityRotation;
-import dev.covey.master.certificates.SuccessorCaFactory;
+import dev.covey.master.certificates.DomainCertificateJob;
 import dev.covey.master.certificates.KeyRotation;
 import dev.covey.master.certificates.NextKeys;
+import dev.covey.master.certificates.PublicCertificateJob;
 import dev.covey.master.certificates.RotationDependencies;
+import dev.covey.master.certificates.SuccessorCaFactory;
+import dev.covey.master.dispatch.MasterListBuilder;
+import dev.covey.master.elastic.ElasticWorkerJoinJob;
+import dev.covey.master.elastic.ElasticWorkerLeaveJob;
+import dev.covey.master.elastic.RolloutJob;
+import dev.covey.master.fleet.LinkCheckJob;
+import dev.covey.master.fleet.RemoteClient;
+import dev.covey.master.instances.ImagePullJob;
+import dev.covey.master.instances.ImageReceiver;
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.instances.SnapshotJob;
+import dev.covey.master.membership.JoinCommandFormatter;
 import dev.covey.master.membership.SwapJob;
+import dev.covey.master.membership.ssh.RemoteBootstrapJob;
+import dev.covey.master.openstack.ServerSnapshotJob;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.forwarding.HttpsMasterForwarder;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.vpn.TlsProbe;
+import dev.covey.master.wiring.ApiDependencies;
+import dev.covey.master.wiring.ControlPlane;
+import dev.covey.master.wiring.MasterApi;
+import dev.covey.master.wiring.MasterContext;
+import dev.covey.master.wiring.StepScheduler;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.ReloadableCredentials;
-import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.BearerTokens;
@@ -161,7 +161,12 @@ final class MasterComponent implements MemberComponent {
         agents =
                 stack.add(
                         new GrpcAgentServer(
-                                at, agentsTls(), control, broker, multipathServer(), context.clock()));
+                                at,
+                                agentsTls(),
+                                control,
+                                broker,
+                                multipathServer(),
+                                context.clock()));
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(context).write(token);
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
@@ -171,18 +176,22 @@ final class MasterComponent implements MemberComponent {
         context.tasks().every(MembershipVerifier.LOOK, this::disconnectRemovedNodes);
         context.tasks().every(NAMES_LOOK, zone::reconcile);
         context.tasks().every(NAMES_LOOK, answers::reconcile);
-        context.tasks().every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
+        context.tasks()
+                .every(IMAGES_LOOK, () -> reader.fresh().ifPresent(context.images()::follow));
         if (!AddressDetector.isLoopback(node.links().getFirst().address())) {
             context.tasks().after(PACK_AFTER, provisioning::prepare);
         }
-        bought.ifPresent(each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
+        bought.ifPresent(
+                each -> context.tasks().every(ReloadingTlsCertificate.LOOK, each::reloadIfChanged));
         follow();
     }
 
     private MasterContext seat(String token) {
         EtcdStore store = component.store();
         LocalApiClient own = new LocalApiClient(context, token);
-        var receiver = new ImageReceiver(broker, new JobCommandRunner(commands()), context.images().blobs());
+        var receiver =
+                new ImageReceiver(
+                        broker, new JobCommandRunner(commands()), context.images().blobs());
         return new MasterContext(
                 context.node().nodeId(),
                 new MasterContext.Storage(store, cache, store.quorum()),
@@ -193,7 +202,9 @@ final class MasterComponent implements MemberComponent {
                 new JobRegistry(
                         List.of(
                                 provisioning.job(store, new JoinStringIssuer(own)),
-                                new RemoteBootstrapJob(provisioning.installer(), new BootstrappedClusterLinker(own)),
+                                new RemoteBootstrapJob(
+                                        provisioning.installer(),
+                                        new BootstrappedClusterLinker(own)),
                                 SwapJob.swap(swaps()),
                                 SwapJob.standIn(swaps()),
                                 new KeyRotation(rotations()),
@@ -204,12 +215,16 @@ final class MasterComponent implements MemberComponent {
                                                 keys,
                                                 time::now,
                                                 context.ids()::secret)),
-                                new PublicCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
-                                new DomainCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                                new PublicCertificateJob(
+                                        new JobCommandRunner(commands()), keys, context.clock()),
+                                new DomainCertificateJob(
+                                        new JobCommandRunner(commands()), keys, context.clock()),
                                 new SnapshotJob(receiver),
                                 new ImagePullJob(receiver, provisioning.vault()),
                                 new ServerSnapshotJob(
-                                        context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
+                                        context.clock(),
+                                        keys.secrets().unsealer(),
+                                        TaskRunner::pause),
                                 new RolloutJob(context.clock(), TaskRunner::pause),
                                 new ElasticWorkerJoinJob(
                                         new JobCommandRunner(commands()),
@@ -219,7 +234,8 @@ final class MasterComponent implements MemberComponent {
                                         context.clock(),
                                         TaskRunner::pause),
                                 new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
-                                new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
+                                new LinkCheckJob(
+                                        new RemoteClient(time::now, context.tasks()), keys),
                                 new BackupSource(context, store, time::now).job(keys))),
                 context.tasks(),
                 addresses);
@@ -257,7 +273,8 @@ final class MasterComponent implements MemberComponent {
     }
 
     private RotationDependencies rotations() {
-        return new RotationDependencies(commands(), component.store().quorum(), context.clock(), TaskRunner::pause);
+        return new RotationDependencies(
+                commands(), component.store().quorum(), context.clock(), TaskRunner::pause);
     }
 
     private CommandRunner commands() {
@@ -323,7 +340,8 @@ final class MasterComponent implements MemberComponent {
                                         reader,
                                         store.leadership(),
                                         node.nodeId(),
-                                        (master, own) -> links.to(master, ForwardedService.API, own),
+                                        (master, own) ->
+                                                links.to(master, ForwardedService.API, own),
                                         forwardTls(),
                                         context.tasks()),
                         _ -> SecretFile.delete(context.directory().adminPassword()),
@@ -335,7 +353,8 @@ final class MasterComponent implements MemberComponent {
     private SSLContext forwardTls() {
         return TlsContexts.context(
                 new ReloadingKeyManager(context.store().member()),
-                new MasterTrustManager(context.store()::authorities, component.members()::isMaster));
+                new MasterTrustManager(
+                        context.store()::authorities, component.members()::isMaster));
     }
 
     private byte[] masters(Resources resources) {

@@ -1,9 +1,9 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.dispatch.NodeCertificateIssuer;
-import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.certificates.NextKeys;
+import dev.covey.master.dispatch.NodeCertificateIssuer;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.wiring.MasterContext;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
@@ -108,7 +108,8 @@ final class MasterKeyOperations implements StoreSealer, NodeCertificateIssuer {
                 masterKeys && spec.master()
                         ? Optional.of(chosen.keys().wrapFor(request.key()))
                         : Optional.empty();
-        return CertificateMessages.renewed(der(chain), der(chosen.authorities().certificates()), box);
+        return CertificateMessages.renewed(
+                der(chain), der(chosen.authorities().certificates()), box);
     }
 
     private static List<byte[]> der(List<X509Certificate> certificates) {

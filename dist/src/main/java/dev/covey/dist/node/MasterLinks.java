@@ -4,19 +4,19 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.model.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.client.MasterDialer;
 import dev.covey.wire.client.GrpcDialer;
+import dev.covey.wire.client.MasterDialer;
 import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.client.MasterStreamListener;
-import dev.covey.wire.link.MultipathClient;
 import dev.covey.wire.link.ForwardedService;
 import dev.covey.wire.link.LinkHealth;
+import dev.covey.wire.link.MultipathClient;
 import dev.covey.wire.v1.LinkSight;
 import dev.covey.wire.v1.Master;
 import java.io.IOException;
@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens this node's connections to masters. One that has several links is dialled through a {@link
- * MultipathClient}, by the agent and by the masters' group alike, so that a link that dies ends no session
- * and costs no election; one with a single link is dialled as it is. Safe for use by many threads.
+ * MultipathClient}, by the agent and by the masters' group alike, so that a link that dies ends no
+ * session and costs no election; one with a single link is dialled as it is. Safe for use by many
+ * threads.
  */
 final class MasterLinks implements MasterDialer, AutoCloseable {
 

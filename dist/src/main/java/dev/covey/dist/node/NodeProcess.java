@@ -102,8 +102,7 @@ final class NodeProcess implements RunningNode {
     private String missing() {
         return isLed()
                 ? agent.notReadyReason()
-                : manager
-                        .store()
+                : manager.store()
                         .flatMap(EtcdStore::trouble)
                         .orElse("no master leads: is a majority of the masters running?");
     }

@@ -2,9 +2,9 @@ package dev.covey.dist.node;
 
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.preflight.PreflightChecks;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker,
  * while the agent's work goes on. A witness is and stays a member without being a master. {@link
- * #onRoleAssigned}, {@link #shouldBeMaster} and what ends the database may come from any thread; all else is for
- * one.
+ * #onRoleAssigned}, {@link #shouldBeMaster} and what ends the database may come from any thread;
+ * all else is for one.
  */
 final class NodeRoleManager implements AutoCloseable {
 
@@ -199,7 +199,9 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     private MemberComponent member(NodeContext of) {
-        return of.node().witness() ? new StoreComponent(of, links) : MasterComponent.start(of, links, home);
+        return of.node().witness()
+                ? new StoreComponent(of, links)
+                : MasterComponent.start(of, links, home);
     }
 
     private void stop() {

@@ -79,7 +79,8 @@ final class StoreInitializer {
                         context.ids())
                 .ifPresent(
                         transaction -> {
-                            CommitOutcome _ = store.commit(transaction).toCompletableFuture().join();
+                            CommitOutcome _ =
+                                    store.commit(transaction).toCompletableFuture().join();
                         });
     }
 }

@@ -1,13 +1,13 @@
 package dev.covey.dist.node;
 
+import dev.covey.master.certificates.PublicCertificate;
 import dev.covey.master.certificates.StandaloneOrder;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.certificates.PublicCertificate;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.CertificateFiles;
-import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.x509.HostNames;

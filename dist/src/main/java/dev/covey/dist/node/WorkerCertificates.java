@@ -9,8 +9,8 @@ import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ReloadableCredentials;
@@ -77,7 +77,8 @@ final class WorkerCertificates {
             if (node.certificate().isEmpty() && !order.dnsNames().isEmpty()) {
                 SecretSealer sealer = new SecretSealer(keys.sealKeys(), context.ids()::secret);
                 PublicCertificate.of(view)
-                        .ifPresent(shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
+                        .ifPresent(
+                                shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
             }
         } catch (ProblemException e) {
             LOG.warn("Cannot prepare the certificate for subscription links: {}", e.getMessage());

@@ -1,7 +1,7 @@
 package dev.covey.dist.node;
 
-import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.vpn.subscription.relay.ProfileCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelay;
 import dev.covey.pki.tls.HttpsTrustManager;
@@ -41,7 +41,8 @@ final class WorkerHttpsPort implements AutoCloseable {
         this.masters = new HttpsMasterChannel(context, links);
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
-        var routes = new WorkerRoutes(relay::answer, new WorkerHealthEndpoints(context, agent)::answer);
+        var routes =
+                new WorkerRoutes(relay::answer, new WorkerHealthEndpoints(context, agent)::answer);
         SSLContext tls =
                 TlsContexts.context(
                         new ReloadingKeyManager(context.store().member(), certificates.shown()),
@@ -70,7 +71,9 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     private boolean listen(String host, SSLContext tls, WorkerRoutes routes) {
         try {
-            var listen = new EmbeddedHttpServer.Listen(host, port(), Optional.of(tls), HttpLimits.PUBLIC);
+            var listen =
+                    new EmbeddedHttpServer.Listen(
+                            host, port(), Optional.of(tls), HttpLimits.PUBLIC);
             servers.add(EmbeddedHttpServer.start(listen, routes, context.clock(), context.tasks()));
             return true;
         } catch (UncheckedIOException e) {

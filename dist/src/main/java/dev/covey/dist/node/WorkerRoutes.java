@@ -1,13 +1,13 @@
 package dev.covey.dist.node;
 
 import dev.covey.master.platform.api.SecurityHeaders;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
-import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * machine only. Never throws. Thread-safe.
  */
 record WorkerRoutes(
-        Function<SubscriptionRequest, SubscriptionResponse> subscriptions, Function<ApiRequest, ApiResponse> probes)
+        Function<SubscriptionRequest, SubscriptionResponse> subscriptions,
+        Function<ApiRequest, ApiResponse> probes)
         implements Function<ApiRequest, ApiResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRoutes.class);

@@ -6,8 +6,8 @@ import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.backups.BackupArchive;
-import dev.covey.master.recovery.NewEpoch;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.recovery.NewEpoch;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
@@ -19,8 +19,8 @@ import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
 import dev.covey.store.OfflineStore;
@@ -48,7 +48,8 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
             KeySpace state = state(archive, node, key.pin());
-            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(directory.store(), state, ids);
+            new OfflineStore(InstallDirectory.etcd(), node.nodeId())
+                    .create(directory.store(), state, ids);
             directory.write(node);
             return node;
         } catch (RuntimeException e) {

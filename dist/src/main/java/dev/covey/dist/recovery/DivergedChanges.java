@@ -1,13 +1,13 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyEvent;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyValue;
-import dev.covey.master.recovery.LostChange;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.recovery.LostChange;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.ArrayList;

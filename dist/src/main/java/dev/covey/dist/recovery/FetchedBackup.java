@@ -1,9 +1,9 @@
 package dev.covey.dist.recovery;
 
-import dev.covey.master.backups.BackupTargetResolver;
-import dev.covey.master.backups.BackupLister;
 import dev.covey.master.backups.ArchiveName;
+import dev.covey.master.backups.BackupLister;
 import dev.covey.master.backups.BackupTarget;
+import dev.covey.master.backups.BackupTargetResolver;
 import dev.covey.master.backups.S3Credentials;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Problem;

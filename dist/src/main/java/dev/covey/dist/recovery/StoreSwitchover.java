@@ -4,8 +4,8 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
 import dev.covey.kv.KeySpace;
-import dev.covey.master.recovery.NewEpoch;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.recovery.NewEpoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.secretfile.SecretFile;
@@ -45,7 +45,8 @@ public record StoreSwitchover(DataDirectory directory) {
     }
 
     /** Creates a single-master database from this replica and returns the old one's new path. */
-    public Path begin(RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
+    public Path begin(
+            RecoveryPlan plan, OfflineStore.Contents survivor, Instant now, IdGenerator ids) {
         NodeFile node = plan.node();
         try {
             KeySpace state = epoch(recovery(plan, survivor, now), ids).after(survivor.keys());

@@ -28,7 +28,8 @@ final class CodeFile implements AutoCloseable {
     /** Writes the code to a file if the folder is writable. */
     static CodeFile write(Path folder, DataDirectory directory, MachineCode code) {
         Path root = directory.root();
-        String suffix = root.equals(USUAL) ? "" : "-" + Sha256Digests.hex(root.toString()).substring(0, 8);
+        String suffix =
+                root.equals(USUAL) ? "" : "-" + Sha256Digests.hex(root.toString()).substring(0, 8);
         Path file = folder.resolve("join-code" + suffix);
         try {
             SecretFile.ensurePrivateDirectory(folder);

@@ -1,11 +1,11 @@
 package dev.covey.dist.unjoined;
 
 import dev.covey.master.platform.api.SecurityHeaders;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ProblemResponses;
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;

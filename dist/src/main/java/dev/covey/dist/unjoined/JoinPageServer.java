@@ -5,8 +5,8 @@ import dev.covey.dist.bootstrap.NodePlan;
 import dev.covey.dist.preflight.PreflightChecks;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.ca.CertificateAuthority;
@@ -16,10 +16,10 @@ import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -63,7 +63,9 @@ final class JoinPageServer implements NodeJoiner.PortHolder, AutoCloseable {
     JoinPageServer(NodePlan plan, Clock clock, TaskRunner tasks) {
         this.clock = clock;
         this.tasks = tasks;
-        CertificateAuthority authority = CertificateAuthority.create("unjoined", clock.instant(), IdGenerator.secure()::secret);
+        CertificateAuthority authority =
+                CertificateAuthority.create(
+                        "unjoined", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(

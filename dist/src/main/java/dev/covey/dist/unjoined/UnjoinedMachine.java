@@ -73,7 +73,8 @@ public final class UnjoinedMachine {
         try (TaskRunner tasks = new TaskRunner("unjoined");
                 CodeFile file = CodeFile.write(folder, directory, code)) {
             try (JoinPageServer port = new JoinPageServer(plan, clock, tasks)) {
-                JoinPageAttempt attempt = new JoinPageAttempt((string, notes) -> join(string, notes, port), tasks);
+                JoinPageAttempt attempt =
+                        new JoinPageAttempt((string, notes) -> join(string, notes, port), tasks);
                 port.open(new JoinPageHandler(code, attempt, machine()));
                 output.accept(welcome(code, port, file));
                 return wait(attempt, port, end);
@@ -88,7 +89,8 @@ public final class UnjoinedMachine {
     private JoinPageHandler.Machine machine() {
         Stream<String> addresses =
                 Stream.concat(
-                        plan.links().stream().map(NodeLink::address), Stream.of(plan.publicAddress()));
+                        plan.links().stream().map(NodeLink::address),
+                        Stream.of(plan.publicAddress()));
         Set<String> names =
                 Set.copyOf(
                         Stream.of("localhost", plan.name(), plan.publicAddress())

@@ -79,7 +79,9 @@ final class CertificatesTest {
         private void whoWasAwayComesBack(RunningProcess third) {
             third.signal("KILL");
             third.await(SHORT);
-            until("it is missed", () -> TestMachines.asked(one, "nodes").toString().contains("Lost"));
+            until(
+                    "it is missed",
+                    () -> TestMachines.asked(one, "nodes").toString().contains("Lost"));
             machines.covey(one, "cert rotate --ca");
             cluster.start(three, "server");
             until("three vote again", () -> votes() == 3);

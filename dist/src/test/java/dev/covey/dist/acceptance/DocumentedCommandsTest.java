@@ -197,7 +197,8 @@ final class DocumentedCommandsTest {
 
         private void start(FencedCodeBlock fence, LabHost host) {
             String command = String.join(" && ", fence.body());
-            RunningProcess running = host.start("background", "bash -c 'cd ~/covey && " + command + "'");
+            RunningProcess running =
+                    host.start("background", "bash -c 'cd ~/covey && " + command + "'");
             Awaitility.await(fence.place())
                     .atMost(READY)
                     .until(() -> !running.alive() || running.output().contains("Ctrl-C to stop"));

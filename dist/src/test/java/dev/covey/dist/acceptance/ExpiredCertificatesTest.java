@@ -2,10 +2,10 @@ package dev.covey.dist.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.dist.lab.FakeWallClock;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
-import dev.covey.dist.lab.FakeWallClock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;

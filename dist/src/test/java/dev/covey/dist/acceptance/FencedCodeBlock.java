@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
  *   <li>{@code not-run="reason"}: cannot be run here.
  * </ul>
  */
-record FencedCodeBlock(String place, String language, Map<String, String> marks, List<String> body) {
+record FencedCodeBlock(
+        String place, String language, Map<String, String> marks, List<String> body) {
 
     private static final Set<String> KNOWN =
             Set.of("host", "exit", "answer", "background", "last", "not-run");

@@ -46,8 +46,10 @@ final class FencedCodeBlockTest {
 
     @Test
     void aShapeFitsOtherNumbersAndGaps() {
-        assertThat(FencedCodeBlock.shape("State  Active 3").matcher("State     Active 17").find()).isTrue();
+        assertThat(FencedCodeBlock.shape("State  Active 3").matcher("State     Active 17").find())
+                .isTrue();
         assertThat(FencedCodeBlock.shape("a … z").matcher("a b c z").find()).isTrue();
-        assertThat(FencedCodeBlock.shape("State Active").matcher("State Degraded").find()).isFalse();
+        assertThat(FencedCodeBlock.shape("State Active").matcher("State Degraded").find())
+                .isFalse();
     }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.covey.cli.CliFactory;
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.LoginContexts;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.ShellRunner;
@@ -51,7 +51,8 @@ final class InProcessCli {
         String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        var line = CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
+        var line =
+                CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
         line.setOut(writer).setErr(writer);
         int exit =
                 assertTimeoutPreemptively(
@@ -62,7 +63,8 @@ final class InProcessCli {
     /** An API client with the rights of root on the host. */
     static ApiClient client(LabHost host) {
         LoginContexts contexts = new LoginContexts(host.path("/root/.config/covey"));
-        return new ApiClient(ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
+        return new ApiClient(
+                ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
     }
 
     private static Path data(LabHost host) {

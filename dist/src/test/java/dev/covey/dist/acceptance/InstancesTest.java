@@ -290,7 +290,8 @@ final class InstancesTest {
             agent.signal("TERM");
             var _ = agent.await(BOUND);
             assertThat(heard(two, "right", addressOf("left"))).isEqualTo("left");
-            RunningProcess restarted = TestMachines.ready(one, machines.start(one, "restarted", "server"));
+            RunningProcess restarted =
+                    TestMachines.ready(one, machines.start(one, "restarted", "server"));
             String byName = "instance exec left -- busybox wget -q -O - http://right/first";
             until("names resolve", () -> machines.tried(master, byName).equals("right\n"));
             assertThat(one.run(helpers)).as("the same processes").isEqualTo(before);

@@ -181,7 +181,8 @@ final class MasterChurnTest {
                                                     asked, "operation show " + id + " --code"));
                         } else if (state.equals("Succeeded")) {
                             List<String> names =
-                                    TestMachines.asked(worker, "masters").findValuesAsString("name");
+                                    TestMachines.asked(worker, "masters")
+                                            .findValuesAsString("name");
                             masters.add(worker);
                             masters.removeIf(host -> !names.contains(host.name()));
                         }

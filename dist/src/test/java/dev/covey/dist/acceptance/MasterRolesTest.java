@@ -48,7 +48,8 @@ final class MasterRolesTest {
         }
 
         void tell() {
-            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess first =
+                    TestMachines.ready(one, machines.start(one, "first", "create lab"));
             RunningProcess second = joinAsWorker(two);
             joinAsWorker(three);
             until("both are ready", () -> nodes(one) == 3);

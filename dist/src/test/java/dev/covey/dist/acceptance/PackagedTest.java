@@ -74,7 +74,8 @@ final class PackagedTest {
     private void runs(String covey, String data) {
         assertThat(host.run(NOTHING_SET + covey + "--version")).startsWith("covey ");
         String here = " --data-dir " + data;
-        RunningProcess up = host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
+        RunningProcess up =
+                host.start("up" + data.replace('/', '-'), NOTHING_SET + covey + "up" + here);
         Awaitility.await(covey + "up")
                 .atMost(SOON)
                 .until(() -> !up.alive() || up.output().contains("Ctrl-C to stop"));

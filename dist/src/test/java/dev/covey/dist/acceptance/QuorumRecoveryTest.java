@@ -56,7 +56,8 @@ final class QuorumRecoveryTest {
             two = machines.host("two", 2);
             three = machines.host("three", 3);
             worker = machines.host("work", 4);
-            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            RunningProcess _ =
+                    TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             RunningProcess _ = join(two, "join", "master");
             third = join(three, "join", "master");
             work = join(worker, "join", "worker");

@@ -32,7 +32,8 @@ final class RestoreTest {
         RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab"));
         String join = machines.value(one, "join-info --role worker");
         RunningProcess worker =
-                TestMachines.ready(work, machines.start(work, "join", "join --node-name work " + join));
+                TestMachines.ready(
+                        work, machines.start(work, "join", "join --node-name work " + join));
         machines.covey(one, "route create berlin");
         machines.covey(one, "user create anna --route berlin");
         String link = machines.value(one, "user link anna");
@@ -83,7 +84,8 @@ final class RestoreTest {
         aCopyOfTheDirectoryIsABackup(machines, two, restored);
     }
 
-    private static void aCopyOfTheDirectoryIsABackup(TestMachines machines, LabHost two, RunningProcess node) {
+    private static void aCopyOfTheDirectoryIsABackup(
+            TestMachines machines, LabHost two, RunningProcess node) {
         String restore = "backup restore --from-dir /root/copy";
         machines.covey(two, "route create after");
         node.signal("TERM");

@@ -52,7 +52,8 @@ final class SecretsTest {
             serversLogin();
             List<RunningProcess> watchers = List.of(watch(one), watch(two));
             RunningProcess server = machines.start(one, "server", "create lab");
-            VpnTestCluster.until("ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
+            VpnTestCluster.until(
+                    "ready", () -> one.exitOf(SHORT, "test -e " + DATA + "/run/ready") == 0);
             people();
             inbound();
             connect();

@@ -71,7 +71,10 @@ final class SharedCluster {
                 "one is active",
                 () -> {
                     String _ = machines.tried(one, "master transfer one");
-                    return TestMachines.answer(one, "/readyz").path("role").asString().equals("active");
+                    return TestMachines.answer(one, "/readyz")
+                            .path("role")
+                            .asString()
+                            .equals("active");
                 });
     }
 

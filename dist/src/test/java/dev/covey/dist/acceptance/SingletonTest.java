@@ -45,7 +45,8 @@ final class SingletonTest {
                     () ->
                             machines.exit(
                                             master,
-                                            "instance create db --class singleton" + HeartbeatInstance.RUN)
+                                            "instance create db --class singleton"
+                                                    + HeartbeatInstance.RUN)
                                     == 0);
             RunningProcess other = joined(two);
             until("it runs", () -> !HeartbeatInstance.of(one).isEmpty());

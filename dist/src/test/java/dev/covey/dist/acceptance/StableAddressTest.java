@@ -144,7 +144,8 @@ final class StableAddressTest {
         /** It joins as ever; then the masters' own addresses are closed to it. */
         private void aWorkerKnowsNoOtherWay() {
             String string = machines.value(one, "join-info");
-            RunningProcess joined = machines.start(worker, "join", "join --node-name worker " + string);
+            RunningProcess joined =
+                    machines.start(worker, "join", "join --node-name worker " + string);
             TestMachines.ready(worker, joined);
             worker.run("nft add table inet t");
             worker.run("nft add chain inet t out '{ type filter hook output priority 0; }'");

@@ -43,7 +43,8 @@ final class StandbyTest {
             one = machines.host("one", 1);
             far = machines.host("far", 2);
             LabHost worker = machines.host("work", 3);
-            RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            RunningProcess _ =
+                    TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(far, "standby follow " + line(one, "worker")))
                     .contains("--role observer");
             observer = join(far, "standby follow", line(one, "observer"));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.dist.bundle.PackageBuilder;
 import dev.covey.dist.lab.BuiltProgram;
+import dev.covey.dist.lab.FakeWallClock;
 import dev.covey.dist.lab.LabHost;
 import dev.covey.dist.lab.NamespaceLab;
 import dev.covey.dist.lab.RunningProcess;
 import dev.covey.dist.lab.ShellRunner;
-import dev.covey.dist.lab.FakeWallClock;
 import dev.covey.model.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,7 +150,8 @@ final class TestMachines {
         String id = Json.readTree(Json.utf8(started)).path("id").asString();
         Function<LabHost, String> state =
                 host -> asked(host, "operations/" + id).at("/status/state").asString();
-        VpnTestCluster.until("the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
+        VpnTestCluster.until(
+                "the swap awaits its code", () -> state.apply(from).equals("AwaitingCode"));
         String code = value(from, "operation show %s --code".formatted(id));
         covey(from, "operation confirm --no-wait %s %s".formatted(id, code));
         VpnTestCluster.until("the swap succeeds", () -> state.apply(to).equals("Succeeded"));
@@ -176,7 +177,8 @@ final class TestMachines {
 
     /** Starts a command of Covey that goes on, with a wall clock of its own. */
     RunningProcess start(LabHost host, String label, FakeWallClock wall, String arguments) {
-        return begin(host, label, wall.shown() + command(BuiltProgram.nodeEnvironment(), arguments));
+        return begin(
+                host, label, wall.shown() + command(BuiltProgram.nodeEnvironment(), arguments));
     }
 
     private RunningProcess begin(LabHost host, String label, String command) {
@@ -243,7 +245,8 @@ final class TestMachines {
         host.run(
                 "openssl pkcs12 -export -inkey %1$s.key -in %1$s.crt -out %1$s.p12 -passout pass:%2$s"
                         .formatted(keys, MasqueradeSite.PASSWORD));
-        return saying("serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
+        return saying(
+                "serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
     }
 
     /** Starts the web server. */
@@ -271,7 +274,8 @@ final class TestMachines {
                         "sshd",
                         "/usr/sbin/sshd -D -e -o UsePAM=no -o StrictModes=no -o PermitRootLogin=yes"
                                 + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
-                                + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'".formatted(BuiltProgram.flags()));
+                                + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'"
+                                        .formatted(BuiltProgram.flags()));
         return saying("listening", sshd);
     }
 }

@@ -102,7 +102,8 @@ final class UnjoinedMachineTest {
                 "the page says where the console is",
                 () -> state(code).contains("https://10.77.0.1:8443/"));
         TestMachines.ready(two, server);
-        VpnTestCluster.until("two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
+        VpnTestCluster.until(
+                "two is ready", () -> nodes().matches("(?s).*\\btwo\\b[^\\n]*Ready.*"));
         assertThat(two.exitOf(SOON, "test -e /run/covey")).as("the code is gone").isNotZero();
         System.out.printf("joined as %s on its page%n", role);
         if (role.equals("worker")) {

@@ -75,7 +75,8 @@ final class VpnScenario {
         for (int n = 2; users.size() < 2; n++) {
             assertThat(n).as("users, all on one worker").isLessThan(20);
             cluster.covey("user create user-" + n);
-            VpnSubscriber other = new VpnSubscriber(elsewhere, cluster.value("user link user-" + n));
+            VpnSubscriber other =
+                    new VpnSubscriber(elsewhere, cluster.value("user link user-" + n));
             if (!other.worker().equals(first.worker())) {
                 users.put("user-" + n, other);
             }

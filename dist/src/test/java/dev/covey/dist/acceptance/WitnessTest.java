@@ -43,7 +43,8 @@ final class WitnessTest {
         }
 
         void tell() {
-            RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
+            RunningProcess first =
+                    TestMachines.ready(one, machines.start(one, "first", "create lab"));
             joined(third, "witness");
             until("it waits for a second master", () -> status().contains("add a second master"));
             RunningProcess second = joined(two, "master");
@@ -70,7 +71,8 @@ final class WitnessTest {
         /** One process, a group for each. */
         private void itVotesInAnotherCluster() {
             LabHost four = machines.host("four", 4);
-            RunningProcess other = TestMachines.ready(four, machines.start(four, "other", "create office"));
+            RunningProcess other =
+                    TestMachines.ready(four, machines.start(four, "other", "create office"));
             String own = machines.value(one, "join-info --role witness");
             assertThat(machines.tried(third, "join " + own))
                     .contains("Expected no node on this machine");

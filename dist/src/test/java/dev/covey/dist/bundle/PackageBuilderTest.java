@@ -133,7 +133,10 @@ final class PackageBuilderTest {
 
     @Test
     void aUrlThatWouldBreakOutOfTheScriptIsRefused() {
-        assertThatThrownBy(() -> new PackageBuilder(home, folder).installScript("https://x/'; rm -rf /;'"))
+        assertThatThrownBy(
+                        () ->
+                                new PackageBuilder(home, folder)
+                                        .installScript("https://x/'; rm -rf /;'"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("folderUrl");
     }

@@ -123,7 +123,8 @@ final class InstallTest {
         Path data = Files.createDirectory(work.resolve("data"));
         String script = script("one", "echo refused >&2; exit 5");
 
-        BashRunner.Result result = install(script, "join", "covey1-abc", "--data-dir", data.toString());
+        BashRunner.Result result =
+                install(script, "join", "covey1-abc", "--data-dir", data.toString());
 
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err()).contains("refused", "the program is removed again");

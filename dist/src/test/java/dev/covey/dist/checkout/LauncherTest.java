@@ -71,7 +71,8 @@ final class LauncherTest {
         BashRunner.program(
                 home.resolve("runtime/bin/java"), "#!/bin/sh\nfor a; do echo \"[$a]\"; done\n");
 
-        String out = BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*").out();
+        String out =
+                BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*").out();
 
         assertThat(out).endsWith("[user]\n[create]\n[a  b]\n[*]\n");
     }
@@ -116,7 +117,12 @@ final class LauncherTest {
         Path core = BashRunner.program(home.resolve("bin/xray"), "#!/bin/sh\n");
 
         assertThat(start("server")).endsWith("core=" + core.toRealPath());
-        assertThat(BashRunner.run(Map.of("COVEY_XRAY", "/opt/x"), launcher.toString(), "server").out())
+        assertThat(
+                        BashRunner.run(
+                                        Map.of("COVEY_XRAY", "/opt/x"),
+                                        launcher.toString(),
+                                        "server")
+                                .out())
                 .endsWith("core=/opt/x\n");
     }
 
@@ -124,7 +130,8 @@ final class LauncherTest {
     void aCacheIsUsedOnceItIsMade() throws IOException {
         assertThat(start("status")).doesNotContain("AOTCache");
 
-        BashRunner.Result training = BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
+        BashRunner.Result training =
+                BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");
         assertThat(training.out()).contains("-XX:AOTCacheOutput=", "cli.aot");
 
         Files.createFile(home.resolve("cache/cli.aot"));
@@ -150,7 +157,8 @@ final class LauncherTest {
     }
 
     private String start(String line) {
-        BashRunner.Result result = BashRunner.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
+        BashRunner.Result result =
+                BashRunner.run(Map.of(), "bash", "-c", "exec '" + launcher + "' " + line);
         assertThat(result.err()).isEmpty();
         return result.out().strip();
     }

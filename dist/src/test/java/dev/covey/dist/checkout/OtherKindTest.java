@@ -47,7 +47,8 @@ final class OtherKindTest {
         Path app = work.resolve("app");
         BashRunner.program(
                 app.resolve("bin/covey-bundle"),
-                Files.readString(BashRunner.ROOT.resolve("dist/src/main/package/bin/covey-bundle")));
+                Files.readString(
+                        BashRunner.ROOT.resolve("dist/src/main/package/bin/covey-bundle")));
         BashRunner.program(app.resolve("bin/xray"), "this machine's core");
         BashRunner.program(app.resolve("bin/covey-etcd"), "this machine's etcd");
         Files.createDirectories(app.resolve("lib"));

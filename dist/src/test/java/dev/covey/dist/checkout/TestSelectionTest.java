@@ -74,7 +74,8 @@ final class TestSelectionTest {
 
     private static List<String> lines(String script) {
         Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
-        BashRunner.Result result = BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
+        BashRunner.Result result =
+                BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
         assertThat(result.err()).isEmpty();
         return result.out().lines().toList();
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
-import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
+import dev.covey.model.ProblemException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -80,7 +80,8 @@ final class DoctorChecksTest {
     void aCertificateOutOfItsDatesIsNamed() throws Exception {
         DataDirectory directory = founded();
         Clock later = new FakeClock(Instant.now().plus(Duration.ofDays(40)));
-        assertThat(bad(new DoctorChecks(directory, later, TIMEOUT).examine())).contains("certificate");
+        assertThat(bad(new DoctorChecks(directory, later, TIMEOUT).examine()))
+                .contains("certificate");
         Clock soon = new FakeClock(Instant.now().plus(Duration.ofHours(23)));
         assertThat(new DoctorChecks(directory, soon, TIMEOUT).examine())
                 .filteredOn(f -> f.check().equals("certificate"))

@@ -77,7 +77,8 @@ final class FloodTest {
                     .until(() -> flood.connections() > 3500);
             String joinString = api.joinString(600);
             Path home = Files.createDirectory(directory.resolve("worker"));
-            try (LoopbackNode worker = new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
+            try (LoopbackNode worker =
+                    new LoopbackNode(home, "join", joinString, "--node-name", "worker")) {
                 assertThat(worker.commandLine()).contains("covey.jar").doesNotContain(joinString);
                 await().atMost(PATIENCE).until(() -> readyNodes(api) == 2);
                 // A failed assertion inside until() ends the test; it is not tried again.
@@ -117,8 +118,15 @@ final class FloodTest {
 
     private static boolean answersDns(LoopbackNode master) throws IOException {
         // The second length is invalid, so the server closes after its answer.
-        String framed = "\0" + (char) FloodAttack.DNS_QUESTION.length() + FloodAttack.DNS_QUESTION + "\177\177";
-        return RawConnections.talk(RawConnections.open(master.port(DNS_PORT_OFFSET)), RawConnections.bytes(framed), 20_000)
+        String framed =
+                "\0"
+                        + (char) FloodAttack.DNS_QUESTION.length()
+                        + FloodAttack.DNS_QUESTION
+                        + "\177\177";
+        return RawConnections.talk(
+                        RawConnections.open(master.port(DNS_PORT_OFFSET)),
+                        RawConnections.bytes(framed),
+                        20_000)
                 .contains("flood");
     }
 

@@ -1,17 +1,17 @@
 package dev.covey.dist.hostile;
 
-import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.client.GrpcDialer;
@@ -92,7 +92,8 @@ final class HostileJoins {
 
     /** A node of another cluster, with the names of this one. */
     private CertifiedPeer foreign() throws IOException {
-        CertificateAuthority authority = CertificateAuthority.create("another", Instant.now(), IdGenerator.secure()::secret);
+        CertificateAuthority authority =
+                CertificateAuthority.create("another", Instant.now(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 CertificateTemplate.node("another", "n1", key.publicKey(), Set.of(), Set.of());

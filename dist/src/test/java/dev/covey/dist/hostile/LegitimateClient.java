@@ -37,7 +37,8 @@ final class LegitimateClient implements AutoCloseable {
             try {
                 answer =
                         RawConnections.talk(
-                                RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                                RawConnections.tls(
+                                        RawConnections.credulous(), node.port(3), "http/1.1"),
                                 request,
                                 PATIENCE_MILLIS);
             } catch (IOException e) {

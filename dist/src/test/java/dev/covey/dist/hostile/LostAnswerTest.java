@@ -35,7 +35,8 @@ final class LostAnswerTest {
             JoinString string = JoinString.parse(api.joinString(600));
             List<String> notes = new ArrayList<>();
             // Its own connections come third: before it, one looks and one has checks made.
-            try (ConnectionCuttingProxy proxy = new ConnectionCuttingProxy(node.port(3), 3, () -> lettingIn(api))) {
+            try (ConnectionCuttingProxy proxy =
+                    new ConnectionCuttingProxy(node.port(3), 3, () -> lettingIn(api))) {
                 JoinString through =
                         new JoinString(
                                 List.of(new HostPort("127.0.0.1", proxy.port())),

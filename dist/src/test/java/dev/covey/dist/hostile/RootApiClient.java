@@ -45,7 +45,8 @@ final class RootApiClient {
         try {
             String answer =
                     RawConnections.talk(
-                            RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                            RawConnections.tls(
+                                    RawConnections.credulous(), node.port(3), "http/1.1"),
                             RawConnections.bytes(bytes),
                             PATIENCE_MILLIS);
             assertThat(TRACE.matcher(answer).find()).as(answer).isFalse();

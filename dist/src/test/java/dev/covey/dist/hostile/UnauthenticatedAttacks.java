@@ -73,7 +73,8 @@ final class UnauthenticatedAttacks {
         for (byte[] frames : all) {
             byte[] bytes = join(preface, join(frame(0, 4, 0, 0), frames));
             Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
-            assertThat(RawConnections.talk(socket, bytes, SHORT)).doesNotContain("Exception", "\tat ");
+            assertThat(RawConnections.talk(socket, bytes, SHORT))
+                    .doesNotContain("Exception", "\tat ");
         }
         Socket silent = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
         assertThat(RawConnections.talk(silent, new byte[0], SHORT)).hasSizeLessThan(SHORT);

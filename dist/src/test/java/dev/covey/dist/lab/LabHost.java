@@ -109,7 +109,8 @@ public final class LabHost {
                         "systemd",
                         "bash %s %s"
                                 .formatted(
-                                        Objects.requireNonNull(LabHost.class.getResource("systemd.sh"))
+                                        Objects.requireNonNull(
+                                                        LabHost.class.getResource("systemd.sh"))
                                                 .getPath(),
                                         link.net()));
         Awaitility.await("systemd runs")

@@ -50,7 +50,11 @@ public final class LocalTestNode implements AutoCloseable {
                 "bash",
                 "-c",
                 "exec env %s COVEY_DATA_DIR=%s/data %s/bin/covey %s"
-                        .formatted(BuiltProgram.environment(), folder, BuiltProgram.home(), arguments));
+                        .formatted(
+                                BuiltProgram.environment(),
+                                folder,
+                                BuiltProgram.home(),
+                                arguments));
     }
 
     /** Runs a command that must succeed; returns what it prints. */

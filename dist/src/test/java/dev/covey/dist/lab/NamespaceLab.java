@@ -36,7 +36,8 @@ public final class NamespaceLab implements AutoCloseable {
         try {
             long pid = ProcessHandle.current().pid();
             Path directory = Files.createTempDirectory("covey-lab-" + pid + "-");
-            NamespaceLab lab = new NamespaceLab(PREFIX + pid + "." + OPENED.incrementAndGet(), directory);
+            NamespaceLab lab =
+                    new NamespaceLab(PREFIX + pid + "." + OPENED.incrementAndGet(), directory);
             Runtime.getRuntime().addShutdownHook(lab.hook);
             lab.build();
             return lab;
@@ -50,7 +51,8 @@ public final class NamespaceLab implements AutoCloseable {
             return Optional.of("this user is not root");
         }
         for (String program : List.of("ip", "unshare", "nsenter", "nft", "sshd")) {
-            if (ShellRunner.run(java.time.Duration.ofSeconds(5), List.of("which", program)).exit() != 0) {
+            if (ShellRunner.run(java.time.Duration.ofSeconds(5), List.of("which", program)).exit()
+                    != 0) {
                 return Optional.of("the program " + program + " is not installed");
             }
         }
@@ -64,7 +66,8 @@ public final class NamespaceLab implements AutoCloseable {
     }
 
     private void build() throws IOException {
-        ShellRunner.must("mount", "-t", "tmpfs", "-o", "size=8g", "covey-lab", directory.toString());
+        ShellRunner.must(
+                "mount", "-t", "tmpfs", "-o", "size=8g", "covey-lab", directory.toString());
         try (var script = NamespaceLab.class.getResourceAsStream("init.sh")) {
             Files.copy(java.util.Objects.requireNonNull(script), directory.resolve("init.sh"));
         }

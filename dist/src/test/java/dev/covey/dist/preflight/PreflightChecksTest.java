@@ -28,7 +28,8 @@ final class PreflightChecksTest {
                                             .contains("port " + taken.getLocalPort())
                                             .contains("in use")
                                             .contains("--port-base"));
-            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.WORKER))).isEmpty();
+            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.WORKER)))
+                    .isEmpty();
         }
     }
 
@@ -37,8 +38,10 @@ final class PreflightChecksTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             NodePorts ports = new NodePorts(port, port, port, port);
-            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.MASTER))).hasSize(3);
-            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.WITNESS))).hasSize(1);
+            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.MASTER)))
+                    .hasSize(3);
+            assertThat(PreflightChecks.ports("127.0.0.1", ports, Set.of(NodeRole.WITNESS)))
+                    .hasSize(1);
         }
     }
 

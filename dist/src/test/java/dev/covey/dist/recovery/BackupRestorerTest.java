@@ -8,8 +8,8 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.master.backups.BackupArchive;
 import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -49,9 +49,11 @@ class BackupRestorerTest {
     @TempDir Path disk;
 
     private static BackupArchive archive() {
-        MasterKeys keys = MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
+        MasterKeys keys =
+                MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
         return new BackupArchive(
-                new BackupArchive.Origin(RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
+                new BackupArchive.Origin(
+                        RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
                 RecoveryFixture.state());
@@ -93,7 +95,8 @@ class BackupRestorerTest {
     void itIsANewEpochWithoutOtherMastersJoinStringsAndSessions() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         into(directory).restore(archive(), PLAN);
-        KeySpaceView view = new KeySpaceView(RecoveryFixture.offline().read(directory.store()).keys());
+        KeySpaceView view =
+                new KeySpaceView(RecoveryFixture.offline().read(directory.store()).keys());
         Resources resources = new Resources(view);
         assertThat(view.incarnation()).isEqualTo(2);
         assertThat(view.revision()).isGreaterThan(1L << 40);

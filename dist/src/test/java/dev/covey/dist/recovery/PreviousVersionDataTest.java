@@ -40,7 +40,8 @@ final class PreviousVersionDataTest {
                         .start();
         assertThat(tar.waitFor()).isZero();
         JsonNode node = Json.readTree(Files.readAllBytes(directory.resolve("node.json")));
-        OfflineStore store = new OfflineStore(InstallDirectory.etcd(), node.path("nodeId").asString());
+        OfflineStore store =
+                new OfflineStore(InstallDirectory.etcd(), node.path("nodeId").asString());
         Resources resources =
                 new Resources(new KeySpaceView(store.read(directory.resolve("store")).keys()));
 

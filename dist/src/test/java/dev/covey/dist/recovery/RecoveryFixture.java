@@ -42,7 +42,8 @@ final class RecoveryFixture {
         for (int i = 0; i < 65; i++) {
             seed.create(
                     "join-" + i,
-                    JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
+                    JoinStringSpec.withoutApproval(
+                            Set.of(NodeRole.WORKER), "0".repeat(64), NOW, 1, ""));
         }
         return store.view().keys();
     }
@@ -72,7 +73,8 @@ final class RecoveryFixture {
 
     static RecoveryPlan.Other silent(String name) {
         return new RecoveryPlan.Other(
-                new RecoveryPeer(name, name, List.of(), 0), new EpochReply.NoAnswer(name, "no answer"));
+                new RecoveryPeer(name, name, List.of(), 0),
+                new EpochReply.NoAnswer(name, "no answer"));
     }
 
     static RecoveryPlan.Other answering(String name, ReplicaPosition position) {
@@ -82,7 +84,8 @@ final class RecoveryFixture {
     }
 
     static ReplicaPosition reach(String name, long incarnation, boolean quorum, long revision) {
-        return new ReplicaPosition(name, incarnation, quorum, "", 3, revision, Optional.empty(), List.of());
+        return new ReplicaPosition(
+                name, incarnation, quorum, "", 3, revision, Optional.empty(), List.of());
     }
 
     private RecoveryFixture() {}

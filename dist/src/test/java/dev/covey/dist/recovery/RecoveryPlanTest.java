@@ -21,7 +21,8 @@ class RecoveryPlanTest {
     private static RecoveryPlan plan(Other... others) {
         Set<String> voters = new HashSet<>(Set.of("m3"));
         Stream.of(others).forEach(other -> voters.add(other.candidate().id()));
-        return new RecoveryPlan(RecoveryFixture.node(), RecoveryFixture.own(voters), List.of(others));
+        return new RecoveryPlan(
+                RecoveryFixture.node(), RecoveryFixture.own(voters), List.of(others));
     }
 
     private static String code(RecoveryPlan plan, boolean acceptLoss) {
@@ -34,16 +35,21 @@ class RecoveryPlanTest {
 
     @Test
     void itMayBeDoneIfNobodyElseAnswers() {
-        assertThat(code(plan(RecoveryFixture.silent("m1"), RecoveryFixture.silent("m2")), false)).isEmpty();
+        assertThat(code(plan(RecoveryFixture.silent("m1"), RecoveryFixture.silent("m2")), false))
+                .isEmpty();
     }
 
     @Test
     void itMayNotBeDoneWhereThereIsAQuorum() {
         Other leads = RecoveryFixture.answering("m1", RecoveryFixture.reach("m1", 1, true, LESS));
-        assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true)).isEqualTo("quorum_present");
+        assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true))
+                .isEqualTo("quorum_present");
         LocalReplica confirmed =
-                LocalReplica.of(RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
-        RecoveryPlan own = new RecoveryPlan(RecoveryFixture.node(), confirmed, List.of(RecoveryFixture.silent("m1")));
+                LocalReplica.of(
+                        RecoveryFixture.reach("m3", 1, true, LESS), Set.of(), OptionalLong.empty());
+        RecoveryPlan own =
+                new RecoveryPlan(
+                        RecoveryFixture.node(), confirmed, List.of(RecoveryFixture.silent("m1")));
         assertThat(code(own, true)).isEqualTo("quorum_present");
     }
 
@@ -51,7 +57,9 @@ class RecoveryPlanTest {
     void theOnlyVoterRecoversAndLosesNothing() {
         RecoveryPlan plan =
                 new RecoveryPlan(
-                        RecoveryFixture.node(), RecoveryFixture.own(Set.of("m3")), List.of(answering("m1", LESS)));
+                        RecoveryFixture.node(),
+                        RecoveryFixture.own(Set.of("m3")),
+                        List.of(answering("m1", LESS)));
         assertThat(code(plan, false)).isEmpty();
         assertThat(plan.possibleLoss()).contains("lost: nothing");
     }
@@ -70,7 +78,10 @@ class RecoveryPlanTest {
     @Test
     void itIsDoneOnTheOneThatHasMost() {
         Other[] five = {
-            answering("m1", MORE), RecoveryFixture.silent("m2"), RecoveryFixture.silent("m4"), RecoveryFixture.silent("m5")
+            answering("m1", MORE),
+            RecoveryFixture.silent("m2"),
+            RecoveryFixture.silent("m4"),
+            RecoveryFixture.silent("m5")
         };
         assertThat(code(plan(five), false)).isEqualTo("survivor_behind");
         assertThat(plan(five).refusal(false).orElseThrow().message())
@@ -90,7 +101,8 @@ class RecoveryPlanTest {
     @Test
     void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
         ReplicaPosition ahead = RecoveryFixture.reach("m2", 2, true, 5);
-        RecoveryPlan plan = plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
+        RecoveryPlan plan =
+                plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
         assertThat(plan.refusal(true).orElseThrow().message())
                 .contains("'m2' is in epoch 2", "covey quorum diverged");
@@ -98,7 +110,10 @@ class RecoveryPlanTest {
 
     @Test
     void thePlanSaysWhatEachHasAndWhatBecomesOfIt() {
-        PlanText text = new PlanText(plan(answering("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
+        PlanText text =
+                new PlanText(
+                        plan(answering("m1", LESS), RecoveryFixture.silent("m2")),
+                        RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")
                 .contains("no: no answer", "10 min ago", "5 min", "Epoch 2 begins", "m1, m2");

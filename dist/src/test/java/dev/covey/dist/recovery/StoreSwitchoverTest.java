@@ -8,8 +8,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,17 +31,23 @@ class StoreSwitchoverTest {
     void founded() throws IOException {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
-        RecoveryFixture.offline().create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
+        RecoveryFixture.offline()
+                .create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
     }
 
     private Path recover() {
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
         Resources before = new Resources(new KeySpaceView(survivor.keys()));
         List<RecoveryPlan.Other> others =
-                RecoveryPeer.of(before, "m3").stream().map(RecoveryPeer::id).map(RecoveryFixture::silent).toList();
-        RecoveryPlan plan = new RecoveryPlan(RecoveryFixture.node(), LocalReplica.of(survivor), others);
+                RecoveryPeer.of(before, "m3").stream()
+                        .map(RecoveryPeer::id)
+                        .map(RecoveryFixture::silent)
+                        .toList();
+        RecoveryPlan plan =
+                new RecoveryPlan(RecoveryFixture.node(), LocalReplica.of(survivor), others);
         assertThat(plan.refusal(false)).isEmpty();
-        return new StoreSwitchover(directory).begin(plan, survivor, RecoveryFixture.NOW, IdGenerator.secure());
+        return new StoreSwitchover(directory)
+                .begin(plan, survivor, RecoveryFixture.NOW, IdGenerator.secure());
     }
 
     private OfflineStore.Contents now() {

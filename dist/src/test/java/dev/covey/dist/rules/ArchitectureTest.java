@@ -1,24 +1,24 @@
 package dev.covey.dist.rules;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Effect;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.Set;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
 
-private static final String PLATFORM = "dev.covey.master.platform.";
+    private static final String PLATFORM = "dev.covey.master.platform.";
 
     @Test
     void theProgramIsSeen() {
@@ -37,25 +37,61 @@ private static final String PLATFORM = "dev.covey.master.platform.";
                 .check(CompiledClasses.ALL);
     }
 
-@Test void thePlatformKnowsNoFeature() {
-assertThat(CompiledClasses.written().filter(type -> type.getName().startsWith(PLATFORM)).flatMap(type -> type.getDirectDependenciesFromSelf().stream()).filter(use -> startsWith(use, List.of("dev.covey.master.")))).isNotEmpty().allMatch(use -> startsWith(use, List.of(PLATFORM))); }
+    @Test
+    void thePlatformKnowsNoFeature() {
+        assertThat(
+                        CompiledClasses.written()
+                                .filter(type -> type.getName().startsWith(PLATFORM))
+                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                                .filter(use -> startsWith(use, List.of("dev.covey.master."))))
+                .isNotEmpty()
+                .allMatch(use -> startsWith(use, List.of(PLATFORM)));
+    }
 
-@Test void everyEffectHasAHandler() {
-String wiring = RepositoryFiles.text(Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
-assertThat(implementations(Effect.class)).isNotEmpty().allMatch(effect -> wiring.contains("case " + effect.getSimpleName() + " ")); }
+    @Test
+    void everyEffectHasAHandler() {
+        String wiring =
+                RepositoryFiles.text(
+                        Path.of("master/src/main/java/dev/covey/master/wiring/LeaderTerm.java"));
+        assertThat(implementations(Effect.class))
+                .isNotEmpty()
+                .allMatch(effect -> wiring.contains("case " + effect.getSimpleName() + " "));
+    }
 
-@Test void controllersMeetOnlyInTheStore() {
-List<JavaClass> controllers = implementations(Controller.class);
-assertThat(controllers).isNotEmpty().allSatisfy(controller -> assertThat(controller.getDirectDependenciesFromSelf()).noneMatch(use -> controllers.contains(use.getTargetClass()))); }
+    @Test
+    void controllersMeetOnlyInTheStore() {
+        List<JavaClass> controllers = implementations(Controller.class);
+        assertThat(controllers)
+                .isNotEmpty()
+                .allSatisfy(
+                        controller ->
+                                assertThat(controller.getDirectDependenciesFromSelf())
+                                        .noneMatch(
+                                                use -> controllers.contains(use.getTargetClass())));
+    }
 
-private static List<JavaClass> implementations(Class<?> port) { return CompiledClasses.written().filter(type -> type.isAssignableTo(port) && !type.isInterface()).toList(); }
+    private static List<JavaClass> implementations(Class<?> port) {
+        return CompiledClasses.written()
+                .filter(type -> type.isAssignableTo(port) && !type.isInterface())
+                .toList();
+    }
 
-/** Returns the controllers and the package-private classes that they use, at any depth. */
-private static Set<JavaClass> planningCode() {
-Set<JavaClass> found = new HashSet<>(implementations(Controller.class)); Deque<JavaClass> open = new ArrayDeque<>(found);
-while (!open.isEmpty()) { for (Dependency use : open.pop().getDirectDependenciesFromSelf()) { JavaClass target = use.getTargetClass();
-if (target.getName().startsWith("dev.covey.") && !target.getModifiers().contains(JavaModifier.PUBLIC) && found.add(target)) { open.push(target); } } }
-return found; }
+    /** Returns the controllers and the package-private classes that they use, at any depth. */
+    private static Set<JavaClass> planningCode() {
+        Set<JavaClass> found = new HashSet<>(implementations(Controller.class));
+        Deque<JavaClass> open = new ArrayDeque<>(found);
+        while (!open.isEmpty()) {
+            for (Dependency use : open.pop().getDirectDependenciesFromSelf()) {
+                JavaClass target = use.getTargetClass();
+                if (target.getName().startsWith("dev.covey.")
+                        && !target.getModifiers().contains(JavaModifier.PUBLIC)
+                        && found.add(target)) {
+                    open.push(target);
+                }
+            }
+        }
+        return found;
+    }
 
     @Test
     void controllersOnlyPlan() {
@@ -70,11 +106,11 @@ return found; }
                         "java.nio.file.",
                         "java.nio.channels.",
                         "java.util.concurrent.locks.",
-                        PLATFORM + "api.", PLATFORM + "http.",
+                        PLATFORM + "api.",
+                        PLATFORM + "http.",
                         "dev.covey.master.dispatch.",
                         "dev.covey.master.membership.ssh.");
-        planningCode()
-                .forEach(type -> forbid(type, acting, violations));
+        planningCode().forEach(type -> forbid(type, acting, violations));
         violations.assertNone();
     }
 
@@ -107,7 +143,10 @@ return found; }
                 .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("kv")))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> !startsWith(use, allowed) || startsWith(use, barred))
-                .forEach(use -> violations.add(use.getOriginClass().getName(), use.getDescription()));
+                .forEach(
+                        use ->
+                                violations.add(
+                                        use.getOriginClass().getName(), use.getDescription()));
         violations.assertNone();
     }
 

@@ -106,18 +106,28 @@ final class BannedCallsTest {
                 .filter(type -> !CompiledClasses.within(type.getPackageName(), ban.packages))
                 .flatMap(type -> type.getAccessesFromSelf().stream())
                 .filter(ban::covers)
-                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
+                .forEach(
+                        use ->
+                                violations.add(
+                                        use.getOriginOwner().getName(), use.getDescription()));
         violations.assertNone();
     }
 
     @Test
     void onlyTheOutermostPartsPrint() {
-        RuleViolations violations = new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
+        RuleViolations violations =
+                new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
         CompiledClasses.written()
-                .filter(type -> !CompiledClasses.within(type.getPackageName(), List.of("dist", "cli")))
+                .filter(
+                        type ->
+                                !CompiledClasses.within(
+                                        type.getPackageName(), List.of("dist", "cli")))
                 .flatMap(type -> type.getFieldAccessesFromSelf().stream())
                 .filter(use -> use.getTargetOwner().getName().equals("java.lang.System"))
-                .forEach(use -> violations.add(use.getOriginOwner().getName(), use.getDescription()));
+                .forEach(
+                        use ->
+                                violations.add(
+                                        use.getOriginOwner().getName(), use.getDescription()));
         violations.assertNone();
     }
 

@@ -25,7 +25,8 @@ final class DocumentationTest {
                     .filter(folder -> !isMarked(folder))
                     .forEach(
                             folder ->
-                                    violations.add(folder.toString(), "has none, or no @NullMarked"));
+                                    violations.add(
+                                            folder.toString(), "has none, or no @NullMarked"));
         }
         violations.assertNone();
     }

@@ -1,17 +1,29 @@
 package dev.covey.dist.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.Locale;
+
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class NamesTest {
-/** Standard terms of Java or of the field that are not in the glossary. */
-private static final Set<String> STANDARD_TERMS = Set.of("Autoscaler", "Bytes", "Clock", "Json", "Key", "Kind", "Main", "Resources", "Scheduler", "Type");
+    /** Standard terms of Java or of the field that are not in the glossary. */
+    private static final Set<String> STANDARD_TERMS =
+            Set.of(
+                    "Autoscaler",
+                    "Bytes",
+                    "Clock",
+                    "Json",
+                    "Key",
+                    "Kind",
+                    "Main",
+                    "Resources",
+                    "Scheduler",
+                    "Type");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of(
@@ -25,15 +37,25 @@ private static final Set<String> STANDARD_TERMS = Set.of("Autoscaler", "Bytes", 
                     "base",
                     "internal");
 
-@Test void topLevelNamesAreUnique() { assertThat(topLevelNames()).isNotEmpty().doesNotHaveDuplicates(); }
+    @Test
+    void topLevelNamesAreUnique() {
+        assertThat(topLevelNames()).isNotEmpty().doesNotHaveDuplicates();
+    }
 
-@Test void aOneWordNameIsInTheGlossaryOrAStandardTerm() { String glossary = RepositoryFiles.text(Path.of("docs/glossary.md"));
-assertThat(topLevelNames()).filteredOn(name -> name.matches("[A-Z][a-z0-9]*") && !STANDARD_TERMS.contains(name)).allMatch(name -> glossary.contains("\n| " + name.toLowerCase(Locale.ROOT) + " |")); }
+    @Test
+    void aOneWordNameIsInTheGlossaryOrAStandardTerm() {
+        String glossary = RepositoryFiles.text(Path.of("docs/glossary.md"));
+        assertThat(topLevelNames())
+                .filteredOn(
+                        name -> name.matches("[A-Z][a-z0-9]*") && !STANDARD_TERMS.contains(name))
+                .allMatch(name -> glossary.contains("\n| " + name.toLowerCase(Locale.ROOT) + " |"));
+    }
 
     @Test
     void aPackageIsNamedAfterItsConcept() {
         RuleViolations violations =
-                new RuleViolations("package-name", "a package is one concept; name it after the concept");
+                new RuleViolations(
+                        "package-name", "a package is one concept; name it after the concept");
         CompiledClasses.written()
                 .map(JavaClass::getPackageName)
                 .distinct()
@@ -42,5 +64,11 @@ assertThat(topLevelNames()).filteredOn(name -> name.matches("[A-Z][a-z0-9]*") &&
         violations.assertNone();
     }
 
-private static List<String> topLevelNames() { return Stream.of("main", "test").flatMap(kind -> RepositoryFiles.java(kind).stream()).map(file -> String.valueOf(file.getFileName()).replace(".java", "")).filter(name -> !name.equals("package-info")).toList(); }
+    private static List<String> topLevelNames() {
+        return Stream.of("main", "test")
+                .flatMap(kind -> RepositoryFiles.java(kind).stream())
+                .map(file -> String.valueOf(file.getFileName()).replace(".java", ""))
+                .filter(name -> !name.equals("package-info"))
+                .toList();
+    }
 }

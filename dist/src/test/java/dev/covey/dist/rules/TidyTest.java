@@ -99,7 +99,8 @@ final class TidyTest {
 
     @Test
     void everyTestExpectsSomething() {
-        RuleViolations violations = new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
+        RuleViolations violations =
+                new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
         Pattern expects =
                 Pattern.compile("assert|expect|verify|check\\(|\\.isEqualTo|extends \\w+Suite");
         for (Path file : RepositoryFiles.files("Test.java", ".test.ts", ".test.tsx", ".spec.ts")) {

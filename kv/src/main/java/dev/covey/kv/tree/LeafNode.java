@@ -24,7 +24,9 @@ final class LeafNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     @Override
     LeafNode<K, V> ownedBy(Object editor) {
-        return editor.equals(owner) ? this : new LeafNode<>(editor, keys.clone(), values.clone(), size);
+        return editor.equals(owner)
+                ? this
+                : new LeafNode<>(editor, keys.clone(), values.clone(), size);
     }
 
     @Override

@@ -1,21 +1,21 @@
 package dev.covey.master.addresses;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.model.HostPort;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.DnsName;
 import dev.covey.model.DnsZone;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodePorts;
@@ -50,7 +50,11 @@ public final class AddressEndpoints {
      * @param ports rejects a port on which this master cannot serve DNS
      */
     public AddressEndpoints(
-            CommandExecutor executor, StoreSealer seals, HostAddresses host, DnsPublisher publisher, IntConsumer ports) {
+            CommandExecutor executor,
+            StoreSealer seals,
+            HostAddresses host,
+            DnsPublisher publisher,
+            IntConsumer ports) {
         this.executor = executor;
         this.seals = seals;
         this.host = host;
@@ -162,8 +166,7 @@ public final class AddressEndpoints {
 
     private static UnaryOperator<StableAddress> balancer(SetBalancerAddressRequest body) {
         int usual = NodePorts.at(NodePorts.DEFAULT_BASE).https();
-        HostPort at =
-                HostPort.parse("address", body.address(), usual);
+        HostPort at = HostPort.parse("address", body.address(), usual);
         return was -> was.withBalancer(Optional.of(at));
     }
 

@@ -13,14 +13,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
@@ -90,7 +90,9 @@ public final class DnsNameController implements Controller {
         if (goal.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
+                    : ReconcilePlan.of(
+                            context.newTransaction().delete(key),
+                            "a name is kept up to date no longer");
         }
         Optional<PublishedName> same = row.filter(told -> isOf(told, goal.get().name()));
         return same.filter(told -> told.addresses().equals(goal.get().addresses()))
@@ -191,8 +193,7 @@ public final class DnsNameController implements Controller {
         for (EffectUpdate update : context.news()) {
             if (update.effect().equals(publish(key, told))) {
                 if (update instanceof EffectUpdate.Done) {
-                    return write(
-                            key, told.taken(), context, "the DNS server accepted the update");
+                    return write(key, told.taken(), context, "the DNS server accepted the update");
                 }
                 if (update instanceof EffectUpdate.Failed(var _, var problem)) {
                     return failed(key, told, problem.message(), context);
@@ -203,8 +204,10 @@ public final class DnsNameController implements Controller {
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
-    private static ReconcilePlan failed(String key, PublishedName told, String why, ReconcileContext context) {
-        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(told.failed(why)));
+    private static ReconcilePlan failed(
+            String key, PublishedName told, String why, ReconcileContext context) {
+        TransactionBuilder builder =
+                context.newTransaction().put(key, Json.bytes(told.failed(why)));
         if (!told.problem().equals(why)) {
             String text =
                     "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
@@ -214,10 +217,12 @@ public final class DnsNameController implements Controller {
     }
 
     private static DnsPublishEffect publish(String key, PublishedName told) {
-        return new DnsPublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
+        return new DnsPublishEffect(
+                key, told.name(), told.addresses(), told.epoch(), told.number());
     }
 
-    private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {
+    private static ReconcilePlan write(
+            String key, PublishedName row, ReconcileContext context, String why) {
         return ReconcilePlan.of(context.newTransaction().put(key, Json.bytes(row)), why);
     }
 }

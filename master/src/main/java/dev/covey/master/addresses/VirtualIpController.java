@@ -7,12 +7,12 @@ import dev.covey.model.Kind;
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -76,7 +76,8 @@ public final class VirtualIpController implements Controller {
                 .orElseGet(() -> begin(wanted.get(), row, context));
     }
 
-    private ReconcilePlan begin(VirtualIp ip, Optional<HeldAddress> before, ReconcileContext context) {
+    private ReconcilePlan begin(
+            VirtualIp ip, Optional<HeldAddress> before, ReconcileContext context) {
         String epoch = context.epoch();
         boolean waits = before.filter(this::mayBeElsewhere).isPresent();
         int attempt =
@@ -99,7 +100,8 @@ public final class VirtualIpController implements Controller {
             }
             return switch (update) {
                 case EffectUpdate.Progress _ -> taken(held, context);
-                case EffectUpdate.Failed(var _, var problem) -> failed(held, problem.message(), context);
+                case EffectUpdate.Failed(var _, var problem) ->
+                        failed(held, problem.message(), context);
                 case EffectUpdate.Done _ -> failed(held, "The address was released.", context);
             };
         }
@@ -115,7 +117,8 @@ public final class VirtualIpController implements Controller {
     /** Records a failure. Consecutive failures with the same reason emit one event. */
     private static ReconcilePlan failed(HeldAddress held, String why, ReconcileContext context) {
         HeldAddress next = held.failed(why);
-        TransactionBuilder builder = context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
+        TransactionBuilder builder =
+                context.newTransaction().put(HeldAddress.ROW, Json.bytes(next));
         if (!held.problem().equals(why)) {
             String address = held.ip().map(VirtualIp::address).orElse("");
             String text = "The active master does not hold %s. %s".formatted(address, why);
@@ -129,6 +132,7 @@ public final class VirtualIpController implements Controller {
     }
 
     private static ReconcilePlan write(HeldAddress row, ReconcileContext context, String why) {
-        return ReconcilePlan.of(context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
+        return ReconcilePlan.of(
+                context.newTransaction().put(HeldAddress.ROW, Json.bytes(row)), why);
     }
 }

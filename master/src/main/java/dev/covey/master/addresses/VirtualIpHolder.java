@@ -58,7 +58,8 @@ public final class VirtualIpHolder {
 
     /** Returns an executor that runs each {@link HoldVirtualIpEffect} on its own thread. */
     public EffectExecutor effector(Executor threads) {
-        return EffectExecutor.blocking(threads, (effect, scope) -> hold((HoldVirtualIpEffect) effect, scope));
+        return EffectExecutor.blocking(
+                threads, (effect, scope) -> hold((HoldVirtualIpEffect) effect, scope));
     }
 
     private String hold(HoldVirtualIpEffect effect, EffectScope scope) throws InterruptedException {

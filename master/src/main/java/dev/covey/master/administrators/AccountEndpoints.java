@@ -1,18 +1,18 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.model.Kind;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.AccessRole;
+import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.IdGenerator;
@@ -36,7 +36,8 @@ public final class AccountEndpoints {
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public AccountEndpoints(CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
+    public AccountEndpoints(
+            CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
         this.executor = executor;
         this.lists = lists;
         this.logins = logins;
@@ -55,7 +56,8 @@ public final class AccountEndpoints {
                 ApiEndpoint.reads(
                         ADMINS,
                         AccessLevel.ADMIN,
-                        EndpointDoc.lists(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
+                        EndpointDoc.lists(
+                                ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
                         call -> lists.of(call, Kind.ADMIN)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -86,7 +88,8 @@ public final class AccountEndpoints {
                         RequestMethod.DELETE,
                         ADMIN,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(ADMINS_TAG, "Deletes an administrator and closes their sessions."),
+                        EndpointDoc.noContent(
+                                ADMINS_TAG, "Deletes an administrator and closes their sessions."),
                         call ->
                                 executor.finish(
                                         call,

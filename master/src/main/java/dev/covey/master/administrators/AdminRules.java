@@ -1,12 +1,12 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -20,7 +20,10 @@ final class AdminRules {
     private AdminRules() {}
 
     /** Refuses if nobody else with the role admin would be left. */
-    static void notTheLast(TransactionBuilder builder, CommandContext context, Resource<AdminSpec, NoStatus> leaving) {
+    static void notTheLast(
+            TransactionBuilder builder,
+            CommandContext context,
+            Resource<AdminSpec, NoStatus> leaving) {
         boolean another =
                 context.resources().list(Type.ADMIN).stream()
                         .anyMatch(
@@ -38,7 +41,8 @@ final class AdminRules {
     }
 
     /** Closes an administrator's sessions, except the given one. */
-    static void endSessions(TransactionBuilder builder, CommandContext context, String admin, String keep) {
+    static void endSessions(
+            TransactionBuilder builder, CommandContext context, String admin, String keep) {
         context.resources().list(Type.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))
                 .limit(MAX_SESSIONS)

@@ -1,9 +1,9 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.api.ResourceHeader;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.model.AdminSpec;
+import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
 import dev.covey.model.Resource;
 
 /** An administrator as the API returns it. */

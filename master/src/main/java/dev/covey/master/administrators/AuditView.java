@@ -1,7 +1,7 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.api.ResourceHeader;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Resource;
 

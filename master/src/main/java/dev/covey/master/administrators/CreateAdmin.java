@@ -1,13 +1,13 @@
 package dev.covey.master.administrators;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
-import dev.covey.model.AccessRole;
 
 /**
  * Creates an administrator.
@@ -31,7 +31,8 @@ public record CreateAdmin(String name, AccessRole role, String passwordHash, boo
     public CommandPlan plan(CommandContext context) {
         ResourceMeta meta = context.newMeta(name);
         return CommandPlan.of(
-                context.newTransaction().create(meta, new AdminSpec(role, passwordHash, mustChange)),
+                context.newTransaction()
+                        .create(meta, new AdminSpec(role, passwordHash, mustChange)),
                 new Key(Kind.ADMIN, meta.id()),
                 "name " + name + ", role " + role);
     }

@@ -1,16 +1,16 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.AccessRole;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
@@ -37,7 +37,9 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
     @Override
     public CommandPlan plan(CommandContext context) {
         expiresAt.ifPresent(
-                at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
+                at ->
+                        FieldChecks.that(
+                                at.isAfter(context.now()), "expiresAt", "in the future", at));
         if (context.resources().list(Type.TOKEN).size() >= MOST) {
             throw new ProblemException(
                     new Problem.LimitReached(
@@ -50,7 +52,8 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
         TransactionBuilder builder = context.newTransaction();
         builder.create(meta, new TokenSpec(role, hash, context.actor().name(), expiresAt));
         builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
-        return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+        return CommandPlan.of(
+                        builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
                 .withSecret(token);
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
@@ -31,7 +31,9 @@ public record DeleteToken(String token) implements Command {
     public CommandPlan plan(CommandContext context) {
         Resource<TokenSpec, NoStatus> old = context.resources().find(Type.TOKEN, token);
         return CommandPlan.of(
-                context.newTransaction().delete(old).delete(SecretIndex.TOKEN.row(old.spec().tokenHash())),
+                context.newTransaction()
+                        .delete(old)
+                        .delete(SecretIndex.TOKEN.row(old.spec().tokenHash())),
                 old.key(),
                 "name " + old.name());
     }

@@ -1,20 +1,20 @@
 package dev.covey.master.administrators;
 
+import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.FailedLoginAudit;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.LoginThrottle;
 import dev.covey.master.platform.auth.PasswordHashingPool;
-import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.pki.password.PasswordHasher;
+import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.net.ClientNetwork;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,19 +1,19 @@
 package dev.covey.master.administrators;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.covey.master.platform.auth.ApiCaller;
-import dev.covey.master.platform.auth.SessionCookies;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.auth.SessionCookies;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
@@ -56,7 +56,11 @@ public final class SessionEndpoints {
                         EndpointDoc.reads(TAG, "Returns the current session.", SessionView.class),
                         this::get),
                 ApiEndpoint.writes(
-                        RequestMethod.DELETE, PATH, AccessLevel.OWN, EndpointDoc.noContent(TAG, "Logs out."), this::logout),
+                        RequestMethod.DELETE,
+                        PATH,
+                        AccessLevel.OWN,
+                        EndpointDoc.noContent(TAG, "Logs out."),
+                        this::logout),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         PATH + ":password",
@@ -80,21 +84,25 @@ public final class SessionEndpoints {
                         call,
                         logins.actor(admin),
                         new OpenSession(
-                                admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
+                                admin,
+                                SessionCookies.sessionId(cookie),
+                                SessionCookies.csrfHash(cookie)));
         if (result.repeated()) {
             throw CommandPreconditions.conflict(
                     "already_done",
                     "Expected a new request id, but this one was already used to log in.");
         }
         logins.loggedIn(admin.name());
-        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
+        return CommandExecutor.withWriteHeaders(
+                        ApiResponse.json(201, shape(admin, cookie)), call, result)
                 .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
     }
 
     private ApiResponse get(ApiCall call) {
         Optional<Resource<AdminSpec, NoStatus>> admin = admin(call);
         if (admin.isPresent()) {
-            return ApiResponse.json(shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
+            return ApiResponse.json(
+                    shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
         }
         ApiCaller caller = call.caller();
         return ApiResponse.json(
@@ -130,8 +138,12 @@ public final class SessionEndpoints {
                 executor.execute(
                         call,
                         new SetPassword(
-                                admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
-        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(Type.ADMIN, admin.id());
+                                admin.id(),
+                                hash,
+                                false,
+                                Optional.of(SessionCookies.sessionId(cookie))));
+        Resource<AdminSpec, NoStatus> now =
+                executor.reader().local().require(Type.ADMIN, admin.id());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
     }
 

@@ -33,7 +33,8 @@ import java.util.Arrays;
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
  */
-public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
+public record BackupArchive(
+        Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
 
     private static final byte[] MAGIC = "covey backup 2\n".getBytes(StandardCharsets.US_ASCII);
     private static final int LARGEST_PART = 1 << 20;

@@ -1,19 +1,19 @@
 package dev.covey.master.backups;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterSpec;
 import dev.covey.runtime.ids.IdGenerator;
@@ -33,7 +33,8 @@ public final class BackupEndpoints {
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public BackupEndpoints(CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
+    public BackupEndpoints(
+            CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
         this.executor = executor;
         this.files = files;
         this.seals = seals;

@@ -1,8 +1,8 @@
 package dev.covey.master.backups;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.OwnClusterSpec;
@@ -45,7 +45,11 @@ public final class BackupJob implements OperationJob {
      * @param disk local directory for the staging file
      */
     public record Dependencies(
-            Supplier<BackupArchive> contents, Path disk, BackupTargetResolver places, StoreSealer seals, RandomSource random) {}
+            Supplier<BackupArchive> contents,
+            Path disk,
+            BackupTargetResolver places,
+            StoreSealer seals,
+            RandomSource random) {}
 
     /** Creates the job. */
     public BackupJob(Dependencies dependencies) {

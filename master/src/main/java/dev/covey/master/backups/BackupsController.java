@@ -6,10 +6,10 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -62,10 +62,12 @@ public final class BackupsController implements Controller {
             return ReconcilePlan.later(left.compareTo(OFTEN) < 0 ? left : OFTEN);
         }
         BackupSchedule schedule = saved.schedule().orElseThrow();
-        return ReconcilePlan.of(begin(schedule, saved.next().orElseThrow(), context), "a backup is due");
+        return ReconcilePlan.of(
+                begin(schedule, saved.next().orElseThrow(), context), "a backup is due");
     }
 
-    private static TransactionBuilder begin(BackupSchedule schedule, Instant due, ReconcileContext context) {
+    private static TransactionBuilder begin(
+            BackupSchedule schedule, Instant due, ReconcileContext context) {
         return new DueOperation(BackupSchedule.OPERATION, schedule.to(), Map.of())
                 .begin(context, "due " + due);
     }

@@ -1,8 +1,8 @@
 package dev.covey.master.backups;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.BackupSchedule.BucketAccess;
@@ -67,7 +67,8 @@ public record ChangeBackups(String cluster, Settings wish, StoreSealer seals) im
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old =
                 context.resources().require(Type.OWN_CLUSTER, cluster);
-        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
+        BackupSchedule schedule =
+                schedule(old.spec().backups(), old.key().specRow(), context.now());
         OwnClusterSpec spec = old.spec().with(schedule);
         return CommandPlan.of(
                 context.newTransaction().update(old, spec),

@@ -119,7 +119,9 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
     private HttpRequest request(
             String method, URI uri, BodyPublisher body, String hash, Duration longest) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(longest);
-        new AwsRequestSigner(access, clock.instant()).headers(method, uri, hash).forEach(request::header);
+        new AwsRequestSigner(access, clock.instant())
+                .headers(method, uri, hash)
+                .forEach(request::header);
         return request.method(method, body).build();
     }
 

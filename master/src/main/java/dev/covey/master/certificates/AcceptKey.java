@@ -1,10 +1,10 @@
 package dev.covey.master.certificates;
 
+import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;

@@ -1,8 +1,8 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -27,6 +27,9 @@ public record AnswerChallenges(ChallengeAnswers answers) implements Command {
         } else {
             builder.put(answers.put());
         }
-        return CommandPlan.of(builder, OwnClusterLookup.cluster(context).key(), answers.byToken().size() + " answers");
+        return CommandPlan.of(
+                builder,
+                OwnClusterLookup.cluster(context).key(),
+                answers.byToken().size() + " answers");
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.certificates;
 
-import dev.covey.master.membership.DeleteJoinString;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.certificates.ClusterTrust.Anchor;
+import dev.covey.master.membership.DeleteJoinString;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.ProblemException;
@@ -123,7 +123,8 @@ public final class AuthorityRotation implements OperationJob {
 
     private static String names(ClusterTrust trust) {
         return String.join(
-                ", ", trust.authorities().certificates().stream().map(X509Fingerprint::of).toList());
+                ", ",
+                trust.authorities().certificates().stream().map(X509Fingerprint::of).toList());
     }
 
     private void until(JobContext context, String what, Predicate<ObservedCertificates> done)

@@ -1,20 +1,20 @@
 package dev.covey.master.certificates;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
@@ -46,7 +46,10 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            CommandExecutor executor, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
+            CommandExecutor executor,
+            Supplier<TrustBundle> authorities,
+            InstantSource time,
+            IdGenerator ids) {
         this.executor = executor;
         this.authorities = authorities;
         this.time = time;
@@ -96,7 +99,8 @@ public final class CertificateEndpoints {
                                         + " again."),
                         call ->
                                 executor.finish(
-                                        call, new ConfigureAcme(Optional.empty(), call.ifMatch()))));
+                                        call,
+                                        new ConfigureAcme(Optional.empty(), call.ifMatch()))));
     }
 
     private ApiResponse choose(ApiCall call) {
@@ -121,7 +125,8 @@ public final class CertificateEndpoints {
         ReadResult result = executor.reading(call);
         var items = new CertificateRenderer(result.resources(), time.instant()).all();
         return result.mark(
-                ApiResponse.json(new CertificatesView(items, result.resources().view().revision())));
+                ApiResponse.json(
+                        new CertificatesView(items, result.resources().view().revision())));
     }
 
     private ApiResponse rotate(ApiCall call) {

@@ -8,8 +8,8 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -58,8 +58,7 @@ public final class CertificatesController implements Controller {
         ObservedCertificates held = ObservedCertificates.of(context.view(), key);
         Instant now = context.time();
         boolean ready =
-                context
-                        .resources()
+                context.resources()
                         .get(Type.NODE, key)
                         .flatMap(node -> node.status())
                         .filter(status -> status.state() == NodeStatus.State.READY)
@@ -67,13 +66,19 @@ public final class CertificatesController implements Controller {
         List<String> warnings =
                 ready
                         ? held.items().stream()
-                                .filter(item -> CertificateValidity.of(item, now) != CertificateValidity.VALID)
+                                .filter(
+                                        item ->
+                                                CertificateValidity.of(item, now)
+                                                        != CertificateValidity.VALID)
                                 .map(item -> warning(held.name(), item))
                                 .toList()
                         : List.of();
         TransactionBuilder builder = context.newTransaction();
         write(builder, context.view(), key, warnings);
-        ReconcilePlan plan = builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, warnings.size() + " warnings");
+        ReconcilePlan plan =
+                builder.isEmpty()
+                        ? ReconcilePlan.NOTHING
+                        : ReconcilePlan.of(builder, warnings.size() + " warnings");
         return held.items().stream()
                 .map(CertificateValidity::soon)
                 .filter(now::isBefore)
@@ -82,7 +87,8 @@ public final class CertificatesController implements Controller {
                 .orElse(plan);
     }
 
-    private static void write(TransactionBuilder builder, StoreView view, String node, List<String> warnings) {
+    private static void write(
+            TransactionBuilder builder, StoreView view, String node, List<String> warnings) {
         var row = view.get(CertificateWarnings.row(node));
         CertificateWarnings now = new CertificateWarnings(warnings);
         if (warnings.isEmpty()) {

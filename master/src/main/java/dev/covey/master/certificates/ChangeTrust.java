@@ -1,9 +1,9 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;

@@ -2,9 +2,9 @@ package dev.covey.master.certificates;
 
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
+import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;

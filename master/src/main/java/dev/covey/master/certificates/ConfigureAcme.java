@@ -1,9 +1,9 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -36,10 +36,12 @@ public record ConfigureAcme(Optional<AcmeSettings> settings, OptionalLong revisi
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old = OwnClusterLookup.cluster(context);
         CommandPreconditions.revision(old, revision);
-        TransactionBuilder builder = context.newTransaction().update(old, old.spec().withAcme(settings));
+        TransactionBuilder builder =
+                context.newTransaction().update(old, old.spec().withAcme(settings));
         if (settings.isEmpty()) {
             builder.delete(PublicCertificate.ROW);
         }
-        return CommandPlan.of(builder, old.key(), settings.map(AcmeSettings::directory).orElse("none"));
+        return CommandPlan.of(
+                builder, old.key(), settings.map(AcmeSettings::directory).orElse("none"));
     }
 }

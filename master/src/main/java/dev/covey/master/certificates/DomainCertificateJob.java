@@ -1,9 +1,9 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.NoStatus;
@@ -25,7 +25,8 @@ import org.shredzone.acme4j.toolbox.JoseUtils;
  * Orders an ACME certificate for a domain of an elastic cluster. Load balancers answer any
  * challenge for the account statelessly, so challenges need not be distributed.
  */
-public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
+public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock)
+        implements OperationJob {
 
     private static final String LOOK = "Check DNS";
     private static final String PROVE = "Validate the domain";
@@ -49,7 +50,8 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
-        String id = Objects.requireNonNull(context.spec().parameters().get(DomainOrderHistory.DOMAIN));
+        String id =
+                Objects.requireNonNull(context.spec().parameters().get(DomainOrderHistory.DOMAIN));
         Resource<DomainSpec, NoStatus> domain = context.resources().require(Type.DOMAIN, id);
         AcmeSettings settings = domain.spec().acme().orElseThrow();
         DomainAccount account = DomainAccount.of(context.resources().view()).orElseThrow();

@@ -22,7 +22,8 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
     /** Reads the domain's order history from the store. */
-    public static DomainOrderHistory of(Resources resources, Resource<DomainSpec, NoStatus> domain) {
+    public static DomainOrderHistory of(
+            Resources resources, Resource<DomainSpec, NoStatus> domain) {
         return new DomainOrderHistory(
                 domain,
                 OperationHistory.of(
@@ -35,7 +36,9 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
 
     /** Returns the domain's current certificate. */
     public Optional<X509Certificate> certificate() {
-        return domain.spec().certificate().map(held -> PemCodec.certificates(held.chain()).getFirst());
+        return domain.spec()
+                .certificate()
+                .map(held -> PemCodec.certificates(held.chain()).getFirst());
     }
 
     /** Returns when the next order is due, possibly in the past; empty if none is planned. */

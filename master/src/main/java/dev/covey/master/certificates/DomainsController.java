@@ -7,10 +7,10 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -55,7 +55,8 @@ public final class DomainsController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        return resources.get(Type.DOMAIN, key)
+        return resources
+                .get(Type.DOMAIN, key)
                 .map(domain -> plan(DomainOrderHistory.of(resources, domain), context))
                 .orElse(ReconcilePlan.NOTHING);
     }

@@ -1,8 +1,8 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -31,7 +31,8 @@ public record InstallDomainCertificate(String domain, DomainSpec.Certificate cer
     public CommandPlan plan(CommandContext context) {
         Resource<DomainSpec, NoStatus> old = context.resources().require(Type.DOMAIN, domain);
         return CommandPlan.of(
-                context.newTransaction().update(old, old.meta().next(), old.spec().with(certificate)),
+                context.newTransaction()
+                        .update(old, old.meta().next(), old.spec().with(certificate)),
                 old.key(),
                 "name " + old.name());
     }

@@ -1,8 +1,8 @@
 package dev.covey.master.certificates;
 
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -48,7 +48,10 @@ public final class KeyRotation implements OperationJob {
         List<Resource<NodeSpec, NodeStatus>> asked =
                 RotationDependencies.ready(context).stream()
                         .filter(node -> only == null || node.id().equals(only))
-                        .filter(node -> dependencies.allMastersOnline() || mayRotateWithMasterOffline(context, node))
+                        .filter(
+                                node ->
+                                        dependencies.allMastersOnline()
+                                                || mayRotateWithMasterOffline(context, node))
                         .toList();
         for (Resource<NodeSpec, NodeStatus> node : asked) {
             dependencies.command(context, node.id(), new RequestKeyRotation(node.id()));
@@ -58,7 +61,10 @@ public final class KeyRotation implements OperationJob {
         dependencies.until(
                 context,
                 "present new certificates",
-                () -> RotationDependencies.ready(context).stream().filter(n -> ids.contains(n.id())).toList(),
+                () ->
+                        RotationDependencies.ready(context).stream()
+                                .filter(n -> ids.contains(n.id()))
+                                .toList(),
                 node -> KeyChange.of(context.resources().view(), node.id()).isEmpty());
         return asked.size() == 1
                 ? "'%s' has a new key".formatted(asked.getFirst().name())
@@ -69,7 +75,8 @@ public final class KeyRotation implements OperationJob {
      * Returns whether a node may rotate while a master is offline. Only workers may: the returning
      * master would reject its peers' new keys.
      */
-    private static boolean mayRotateWithMasterOffline(JobContext context, Resource<NodeSpec, NodeStatus> node) {
+    private static boolean mayRotateWithMasterOffline(
+            JobContext context, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().mayVote()) {
             context.log(
                     "'%s' keeps its key: masters rotate keys only while all of them are online"

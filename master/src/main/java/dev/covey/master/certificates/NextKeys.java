@@ -1,12 +1,12 @@
 package dev.covey.master.certificates;
 
-import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.model.AccessRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.quorum.QuorumMembership;
@@ -41,7 +41,8 @@ public final class NextKeys {
             new ConcurrentHashMap<>();
 
     /** Creates an instance that records keys through these commands. */
-    public NextKeys(CommandRunner commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
+    public NextKeys(
+            CommandRunner commands, QuorumMembership quorum, IdGenerator ids, TaskRunner tasks) {
         this.commands = commands;
         this.quorum = quorum;
         this.ids = ids;

@@ -23,7 +23,11 @@ import java.util.Optional;
  * @param account key of the account at the service, in PEM
  */
 public record PublicCertificate(
-        String directory, List<String> names, String chain, SealedSecret key, SealedSecret account) {
+        String directory,
+        List<String> names,
+        String chain,
+        SealedSecret key,
+        SealedSecret account) {
 
     /** The key of the row. */
     public static final String ROW = "a/public-certificate";

@@ -1,9 +1,9 @@
 package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Orders the masters' public certificate from an ACME server. An interrupted order starts over. */
-public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock) implements OperationJob {
+public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Clock clock)
+        implements OperationJob {
 
     private static final String ASK = "Request a certificate";
     private static final String PROVE = "Validate the names";
@@ -74,7 +75,8 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
                 questions.stream()
                         .collect(
                                 Collectors.toMap(
-                                        AcmeClient.HttpChallenge::token, AcmeClient.HttpChallenge::answer)));
+                                        AcmeClient.HttpChallenge::token,
+                                        AcmeClient.HttpChallenge::answer)));
         ChallengeSelfCheck check = new ChallengeSelfCheck(clock);
         for (AcmeClient.HttpChallenge challenge : questions) {
             if (!check.passes(challenge)) {

@@ -47,7 +47,8 @@ public record PublicOrderHistory(
                         resources,
                         cluster.map(OwnClusterSpec::stableAddress).orElse(StableAddress.NONE)),
                 PublicCertificate.of(resources.view()),
-                OperationHistory.of(resources, each -> each.spec().type().equals(AcmeSettings.OPERATION)));
+                OperationHistory.of(
+                        resources, each -> each.spec().type().equals(AcmeSettings.OPERATION)));
     }
 
     private static List<String> names(Resources resources, StableAddress reached) {

@@ -2,8 +2,8 @@ package dev.covey.master.certificates;
 
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
@@ -24,7 +24,8 @@ import java.util.function.Supplier;
  *
  * @param pause lets that much time pass
  */
-public record RotationDependencies(CommandRunner commands, QuorumMembership quorum, Clock clock, Consumer<Duration> pause) {
+public record RotationDependencies(
+        CommandRunner commands, QuorumMembership quorum, Clock clock, Consumer<Duration> pause) {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
     private static final Duration WITHIN = Duration.ofMinutes(3);
@@ -64,7 +65,9 @@ public record RotationDependencies(CommandRunner commands, QuorumMembership quor
 
     /** Returns the Ready nodes. */
     static List<Resource<NodeSpec, NodeStatus>> ready(JobContext context) {
-        return context.resources().list(Type.NODE).stream().filter(RotationDependencies::isReady).toList();
+        return context.resources().list(Type.NODE).stream()
+                .filter(RotationDependencies::isReady)
+                .toList();
     }
 
     static boolean isReady(Resource<NodeSpec, NodeStatus> node) {

@@ -1,7 +1,7 @@
 package dev.covey.master.certificates;
 
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.certificates.ClusterTrust.Anchor;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.ca.CertificateAuthority;
 import java.security.cert.X509Certificate;
@@ -17,7 +17,10 @@ import java.util.function.Supplier;
  * @param time cluster time
  */
 public record SuccessorCaFactory(
-        Supplier<CertificateAuthority> issuing, StoreSealer seals, InstantSource time, RandomSource random) {
+        Supplier<CertificateAuthority> issuing,
+        StoreSealer seals,
+        InstantSource time,
+        RandomSource random) {
 
     /** Returns the trust state before any rotation. */
     ClusterTrust initialTrust() {

@@ -1,18 +1,18 @@
 package dev.covey.master.cluster;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -46,7 +46,8 @@ public record ChangeCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old =
+                context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ClusterSpec was = old.spec();
         ClusterSpec spec =

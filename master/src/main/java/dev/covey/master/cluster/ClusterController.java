@@ -1,8 +1,8 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.certificates.PublicOrderHistory;
 import dev.covey.master.backups.BackupHistory;
 import dev.covey.master.certificates.CertificateWarnings;
+import dev.covey.master.certificates.PublicOrderHistory;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
@@ -19,10 +19,10 @@ import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -75,16 +75,17 @@ public final class ClusterController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        return context
-                .resources()
+        return context.resources()
                 .ownCluster()
                 .map(cluster -> plan(cluster, context).withRequeueAfter(OFTEN))
                 .orElse(ReconcilePlan.later(OFTEN));
     }
 
-    private ReconcilePlan plan(Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+    private ReconcilePlan plan(
+            Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
         List<Resource<NodeSpec, NodeStatus>> nodes = context.resources().list(Type.NODE);
-        List<String> warnings = new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
+        List<String> warnings =
+                new ArrayList<>(ClusterWarnings.of(nodes, health, cluster.status()));
         // Operations change constantly, so read them without adding commit conditions.
         Resources glance = new Resources(context.untrackedView());
         warnings.addAll(ClusterWarnings.of(BackupHistory.of(glance), context.time()));

@@ -1,21 +1,21 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.certificates.AcmeView;
-import dev.covey.master.addresses.AddressView;
-import dev.covey.master.elastic.ElasticView;
-import dev.covey.master.fleet.LinkOfClusterView;
-import dev.covey.master.notifications.MailView;
-import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.master.platform.api.ViewContext;
-import dev.covey.master.notifications.WebhookView;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
+import dev.covey.master.addresses.AddressView;
+import dev.covey.master.certificates.AcmeView;
 import dev.covey.master.certificates.PublicOrderHistory;
-import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.elastic.ElasticView;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.fleet.LinkOfClusterView;
 import dev.covey.master.fleet.LinkedClusterHealth;
 import dev.covey.master.fleet.LinkedClusterSnapshot;
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.notifications.MailView;
+import dev.covey.master.notifications.WebhookView;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
@@ -95,7 +95,8 @@ public record ClusterView(
                 settings.mail().map(MailView::of),
                 settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity())),
                 settings.address().map(address -> AddressView.of(address, view)),
-                settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
+                settings.acme()
+                        .map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 summary.status(),
                 summary.counts(),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
@@ -112,11 +113,14 @@ public record ClusterView(
     private static Summary summarize(RemoteCluster remote, Optional<LinkedClusterHealth> health) {
         return new Summary(
                 LinkOfClusterView.status(remote, health),
-                health.flatMap(LinkedClusterHealth::last).map(LinkedClusterSnapshot::counts).orElse(LinkedClusterSnapshot.Counts.NONE));
+                health.flatMap(LinkedClusterHealth::last)
+                        .map(LinkedClusterSnapshot::counts)
+                        .orElse(LinkedClusterSnapshot.Counts.NONE));
     }
 
     private static Summary summarize(ElasticState state) {
-        return new Summary(state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
+        return new Summary(
+                state.status(), new LinkedClusterSnapshot.Counts(0, state.answering(), 0, 0, 0, 0));
     }
 
     private static Summary summarize(Resource<?, ?> resource, ViewContext context) {

@@ -1,14 +1,14 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.certificates.PublicOrderHistory;
 import dev.covey.master.backups.BackupHistory;
+import dev.covey.master.certificates.PublicOrderHistory;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.runtime.clustertime.ClockJump;
-import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.FaultTolerance;
+import dev.covey.runtime.quorum.QuorumView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,24 +1,24 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.membership.SshConnectHandler;
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.fleet.ClusterLinkHandler;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.elastic.ElasticClusterInput;
+import dev.covey.master.fleet.ClusterLinkHandler;
+import dev.covey.master.fleet.UnlinkCluster;
+import dev.covey.master.membership.SshConnectHandler;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.MergePatch;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.fleet.UnlinkCluster;
-import dev.covey.master.elastic.ElasticClusterInput;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.MergePatch;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
@@ -44,7 +44,10 @@ public final class FleetEndpoints {
 
     /** Creates the endpoints. */
     public FleetEndpoints(
-            CommandExecutor executor, ClusterLinkHandler handler, SshConnectHandler connectHandler, ElasticClusterHandler elastic) {
+            CommandExecutor executor,
+            ClusterLinkHandler handler,
+            SshConnectHandler connectHandler,
+            ElasticClusterHandler elastic) {
         this.executor = executor;
         this.handler = handler;
         this.connectHandler = connectHandler;
@@ -91,7 +94,8 @@ public final class FleetEndpoints {
                                 TAG,
                                 "Simulates autoscaling of an elastic cluster under a given load,"
                                         + " optionally with different settings.",
-                                EndpointDoc.Payload.of(ElasticClusterHandler.SimulateScalingRequest.class),
+                                EndpointDoc.Payload.of(
+                                        ElasticClusterHandler.SimulateScalingRequest.class),
                                 200,
                                 EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
                         this::simulate),
@@ -123,7 +127,12 @@ public final class FleetEndpoints {
     }
 
     private boolean isElastic(ApiCall call) {
-        return executor.reader().local().require(Type.CLUSTER, id(call)).spec().elastic().isPresent();
+        return executor.reader()
+                .local()
+                .require(Type.CLUSTER, id(call))
+                .spec()
+                .elastic()
+                .isPresent();
     }
 
     private ApiResponse change(ApiCall call) {
@@ -149,7 +158,8 @@ public final class FleetEndpoints {
         }
         boolean forget = call.request().target().flag("forget");
         if (call.request().target().flag("plan")) {
-            return ApiResponse.json(plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
+            return ApiResponse.json(
+                    plan(executor.reader().local().require(Type.CLUSTER, id(call)), forget));
         }
         return executor.finish(call, new UnlinkCluster(id(call), call.ifMatch(), forget));
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.StoreReader;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import io.micrometer.core.instrument.Counter;

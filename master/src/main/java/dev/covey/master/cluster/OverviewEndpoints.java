@@ -1,20 +1,20 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.membership.NodeView;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.ResourceList;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.vpn.InboundView;
-import dev.covey.master.membership.NodeView;
-import dev.covey.master.vpn.RouteView;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.vpn.InboundView;
+import dev.covey.master.vpn.RouteView;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;

@@ -15,12 +15,12 @@ import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,7 +173,10 @@ public final class PruningController implements Controller {
     }
 
     private static <S extends ResourceSpec, T extends ResourceStatus> long delete(
-            TransactionBuilder builder, ReconcileContext context, Type<S, T> type, Predicate<Resource<S, T>> over) {
+            TransactionBuilder builder,
+            ReconcileContext context,
+            Type<S, T> type,
+            Predicate<Resource<S, T>> over) {
         List<Resource<S, T>> gone = over(context, type, over);
         gone.forEach(builder::delete);
         return gone.size();

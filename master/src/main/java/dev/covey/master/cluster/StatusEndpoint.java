@@ -1,22 +1,22 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.membership.MasterEndpoints;
-import dev.covey.master.platform.auth.ForwardedHeaders;
-import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ResourceList;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.membership.NodeView;
-import dev.covey.master.platform.api.QuorumState;
-import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.membership.connectivity.MemberProber;
 import dev.covey.master.membership.connectivity.PortProbe;
 import dev.covey.master.membership.connectivity.ProbeRound;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QuorumState;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -44,7 +44,11 @@ public final class StatusEndpoint {
     private final Clock clock;
 
     /** Probes other members on the executor when a request asks for that. */
-    public StatusEndpoint(CommandExecutor commandExecutor, MasterEndpoints masters, Executor executor, Clock clock) {
+    public StatusEndpoint(
+            CommandExecutor commandExecutor,
+            MasterEndpoints masters,
+            Executor executor,
+            Clock clock) {
         this.commandExecutor = commandExecutor;
         this.masters = masters;
         this.prober = new MemberProber(executor, clock);
@@ -94,7 +98,8 @@ public final class StatusEndpoint {
 
     private StatusView document(ReadResult readResult, Optional<ProbeRound> probes) {
         Resources resources = readResult.resources();
-        QuorumState quorum = new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
+        QuorumState quorum =
+                new QuorumState(commandExecutor.live().quorum().view(), readResult.confirmed());
         ViewContext views = new ViewContext(resources, commandExecutor.live(), () -> quorum);
         var self = resources.needOwnCluster();
         var nodes =

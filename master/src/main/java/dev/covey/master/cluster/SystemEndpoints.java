@@ -1,13 +1,13 @@
 package dev.covey.master.cluster;
 
-import dev.covey.model.HostPort;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.quorum.QuorumView;
@@ -57,7 +57,8 @@ public final class SystemEndpoints {
                 ApiEndpoint.reads(
                         "/healthz",
                         AccessLevel.PUBLIC,
-                        EndpointDoc.reads(TAG, "Reports whether this process is alive.", HealthView.class),
+                        EndpointDoc.reads(
+                                TAG, "Reports whether this process is alive.", HealthView.class),
                         call -> ApiResponse.json(new HealthView("ok"))),
                 ApiEndpoint.reads(
                         "/readyz",

@@ -8,10 +8,10 @@ import dev.covey.model.Kind;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AgentStreamAcceptor;
@@ -90,7 +90,12 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
      * @param wake called from any thread when there is work for a step
      * @param awake receives the id of each node whose heartbeats resume
      */
-    public AgentDispatcher(TermInfo info, Dependencies dependencies, IdGenerator ids, Runnable wake, Consumer<String> awake) {
+    public AgentDispatcher(
+            TermInfo info,
+            Dependencies dependencies,
+            IdGenerator ids,
+            Runnable wake,
+            Consumer<String> awake) {
         this.mailbox = new DispatchMailbox(wake);
         AssignmentCatalog catalog = new AssignmentCatalog(dependencies.unsealer());
         Epoch epoch = info.epoch();
@@ -149,7 +154,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     @Override
     public Listener opened(AgentStream stream) {
         String id = context.ids().id();
-        AgentSession session = new AgentSession(id, stream, context.term().epoch(), context.catalog());
+        AgentSession session =
+                new AgentSession(id, stream, context.term().epoch(), context.catalog());
         mailbox.post(() -> begin(session));
         return new Listener() {
             @Override
@@ -230,7 +236,9 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
         context.ledger().flush(nanos);
         context.barrier().begin(nanos);
         context.sessions().pump();
-        return mailbox.isEmpty() && context.watchBarrier().isLoaded() ? pause(nanos) : Duration.ZERO;
+        return mailbox.isEmpty() && context.watchBarrier().isLoaded()
+                ? pause(nanos)
+                : Duration.ZERO;
     }
 
     private Duration pause(long nanos) {
@@ -276,7 +284,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
                 updates.changed(changes.rows().stream().map(RowChange::key).toList());
                 context.watchBarrier().delivered(place, changes.revision());
             }
-            case WatchBatch.Bookmark(long revision) -> context.watchBarrier().delivered(place, revision);
+            case WatchBatch.Bookmark(long revision) ->
+                    context.watchBarrier().delivered(place, revision);
             case WatchBatch.CutOff _, WatchBatch.Compacted _ -> startOver();
         }
     }

@@ -2,8 +2,8 @@ package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
 import dev.covey.model.HostAlert;
-import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
 import dev.covey.wire.v1.Office;

@@ -1,21 +1,21 @@
 package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.platform.auth.KeyChange;
-import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.store.RowMutation;
@@ -163,7 +163,8 @@ final class AgentSessionHandler {
 
         context.sessions().open(session).ifPresent(AgentSessionHandler::replace);
         session.send(FromMaster.newBuilder().setWelcome(welcome(session)));
-        context.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
+        context.reports()
+                .write(ObservedAddresses.update(session.node(), register.getAddressesList()));
         session.probes = register.getProbes();
         forgetWithdrawnBalancers(session.node());
         welcomed.accept(session);
@@ -197,7 +198,8 @@ final class AgentSessionHandler {
     private void forgetWithdrawnBalancers(String node) {
         for (var balancer : context.resources().list(Type.LOAD_BALANCER)) {
             if (balancer.spec().node().equals(node) && balancer.spec().drain().isPresent()) {
-                context.reports().write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
+                context.reports()
+                        .write(new RowMutation.Delete(ObservedBalancer.row(balancer.id())));
             }
         }
     }
@@ -254,7 +256,8 @@ final class AgentSessionHandler {
         return HeartbeatSeen.newBuilder()
                 .setSeq(heartbeat.getSeq())
                 .setClusterMillis(context.ports().time().now().toEpochMilli())
-                .addAllSingletons(context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
+                .addAllSingletons(
+                        context.renewableLeases(session.node(), heartbeat.getSingletonsList()))
                 .build();
     }
 

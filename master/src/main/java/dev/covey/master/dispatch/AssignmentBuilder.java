@@ -13,12 +13,12 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SegmentSpec;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.resource.Resources;
@@ -67,7 +67,8 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
                                 .get(Type.LOAD_BALANCER, key.id())
                                 .filter(balancer -> !balancer.spec().isIn(Phase.STOPPED))
                                 .map(balancer -> balancer(balancer, resources));
-                case SEGMENT -> resources.get(Type.SEGMENT, key.id()).map(AssignmentBuilder::segment);
+                case SEGMENT ->
+                        resources.get(Type.SEGMENT, key.id()).map(AssignmentBuilder::segment);
                 default ->
                         resources
                                 .get(Type.CONTAINER, key.id())
@@ -121,7 +122,8 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
                         .setAccount(spec.account());
         if (!spec.domains().isEmpty()) {
             item.setTlsPort(spec.entrance().tlsPort()).setOnlyTls(spec.entrance().onlyTls());
-            spec.domains().forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
+            spec.domains()
+                    .forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
         }
         spec.members()
                 .forEach(
@@ -251,13 +253,19 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
     }
 
     private void give(
-            InstanceItem.Builder item, LaunchSettings setting, String sealedFor, Resources resources) {
+            InstanceItem.Builder item,
+            LaunchSettings setting,
+            String sealedFor,
+            Resources resources) {
         if (!setting.network().isEmpty()) {
             item.setNetwork(
                     SeatItem.newBuilder()
                             .setNetwork(setting.network())
                             .setRange(
-                                    resources.require(Type.NETWORK, setting.network()).spec().range())
+                                    resources
+                                            .require(Type.NETWORK, setting.network())
+                                            .spec()
+                                            .range())
                             .setAddress(setting.address()));
         }
         if (!setting.keypair().isEmpty()) {

@@ -164,7 +164,8 @@ final class AssignmentCatalog {
         }
     }
 
-    private UserAssignment account(Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
+    private UserAssignment account(
+            Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
         UserSpec spec = user.spec();
         boolean allowed =
                 spec.enabled()

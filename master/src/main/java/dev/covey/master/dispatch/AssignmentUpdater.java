@@ -1,13 +1,13 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.master.certificates.ClusterTrust;
-import dev.covey.master.platform.auth.KeyChange;
-import dev.covey.master.membership.ObservedAddresses;
-import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.certificates.ObservedCertificates;
-import dev.covey.master.vpn.ObservedInbound;
+import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.instances.ObservedInstance;
+import dev.covey.master.membership.ObservedAddresses;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -50,7 +50,11 @@ final class AssignmentUpdater {
     /** Returns the signed master list sent to nodes. */
     Masters masters() {
         long written =
-                context.resources().view().get(ClusterTrust.ROW).map(StoreRow::modRevision).orElse(0L);
+                context.resources()
+                        .view()
+                        .get(ClusterTrust.ROW)
+                        .map(StoreRow::modRevision)
+                        .orElse(0L);
         if (written != signedUnder) {
             signedUnder = written; // re-sign for nodes that trust only the new CA
             masters = MasterListBuilder.signed(masters, context.ports().signer());
@@ -196,7 +200,8 @@ final class AssignmentUpdater {
         is.filter(node -> !was.equals(Optional.of(node)))
                 .ifPresent(node -> itemChanged(node, name, catalog.node(node).with(name, null)));
         if (was.isPresent() && is.isEmpty()) {
-            ObservedStatusRows.row(key).ifPresent(row -> context.reports().write(new RowMutation.Delete(row)));
+            ObservedStatusRows.row(key)
+                    .ifPresent(row -> context.reports().write(new RowMutation.Delete(row)));
         }
     }
 
@@ -206,9 +211,11 @@ final class AssignmentUpdater {
         context.sessions().of(node).ifPresent(s -> itemChanged(s, name, before, now));
     }
 
-    private void itemChanged(AgentSession session, String name, NodeAssignments before, NodeAssignments now) {
+    private void itemChanged(
+            AgentSession session, String name, NodeAssignments before, NodeAssignments now) {
         context.sessions().touch(session).itemChanged(name, before.hash(name));
-        for (Map.Entry<AccessGroupKey, AssignmentCatalog.Group> group : context.catalog().groups().entrySet()) {
+        for (Map.Entry<AccessGroupKey, AssignmentCatalog.Group> group :
+                context.catalog().groups().entrySet()) {
             boolean had = group.getKey().reaches(before);
             if (had != group.getKey().reaches(now)) {
                 usersChanged(session, group.getValue(), had);

@@ -70,7 +70,8 @@ final class CertificateRenewalHandler {
                                 mailbox.post(() -> renewed(session, renewed, failure)));
     }
 
-    private void renewed(AgentSession session, @Nullable Renewed renewed, @Nullable Throwable failure) {
+    private void renewed(
+            AgentSession session, @Nullable Renewed renewed, @Nullable Throwable failure) {
         if (renewed != null) {
             session.send(FromMaster.newBuilder().setRenewed(renewed));
         } else if (failure != null) {

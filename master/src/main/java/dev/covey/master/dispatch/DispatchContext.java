@@ -3,15 +3,15 @@ package dev.covey.master.dispatch;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.store.RowMutation;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +69,8 @@ record DispatchContext(
                 .limit(MAX_SINGLETONS)
                 .filter(
                         id ->
-                                resources.get(Type.INSTANCE, id)
+                                resources
+                                        .get(Type.INSTANCE, id)
                                         .flatMap(Resource::status)
                                         .filter(s -> s.node().equals(node))
                                         .filter(s -> !s.state().isWithdrawn())

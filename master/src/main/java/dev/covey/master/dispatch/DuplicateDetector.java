@@ -34,13 +34,13 @@ final class DuplicateDetector {
 
     /** Returns whether a new session may open; otherwise it refuses the session. */
     boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
-        List<String> addresses =
-                register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
+        List<String> addresses = register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
         session.bootId = register.getBootId();
         session.hasNodeAddress =
                 node.spec().links().stream()
                         .anyMatch(link -> addresses.contains(canonical(link.address())));
-        AgentSession first = context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
+        AgentSession first =
+                context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
         if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {
             return true;
         }
@@ -73,7 +73,8 @@ final class DuplicateDetector {
         return IpAddress.is(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
     }
 
-    private void refuseCopy(AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
+    private void refuseCopy(
+            AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
         String message =
                 "Node '%s' already runs on another machine; this one has a copy of its disk."
                         .formatted(node.name());

@@ -43,7 +43,8 @@ final class IncrementalUserLoader {
 
     /** Deletes orphaned counters in one batch; returns whether it was the last. */
     private boolean judgeCounters() {
-        List<StoreRow> rows = context.ports().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
+        List<StoreRow> rows =
+                context.ports().store().view().list(UsageCounter.PREFIX, counter, COUNTERS_A_STEP);
         for (StoreRow row : rows) {
             context.ledger().forgetOrphan(row);
             counter = row.key();

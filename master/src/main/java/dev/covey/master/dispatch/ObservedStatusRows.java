@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedBalancer.Health;
-import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.master.instances.ObservedInstance;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.runtime.store.RowMutation;

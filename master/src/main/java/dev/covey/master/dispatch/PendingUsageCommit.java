@@ -4,8 +4,8 @@ import dev.covey.master.dispatch.NodeLedger.Sum;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,8 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
         parts.forEach(
                 (node, part) -> {
                     conditions.add(
-                            new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
+                            new CommitCondition.RowAt(
+                                    UsageMark.row(node.node), node.rowRevision()));
                     changes.add(part.mark().put(node.node));
                 });
         counters.forEach((number, counter) -> changes.add(counter.put(number)));

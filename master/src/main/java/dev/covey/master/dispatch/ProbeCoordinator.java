@@ -1,10 +1,10 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.master.vpn.InboundProbeRound;
-import dev.covey.master.vpn.ProbeHysteresis;
-import dev.covey.master.vpn.ProbedInbound;
 import dev.covey.master.vpn.ObservedInbound;
+import dev.covey.master.vpn.ProbeHysteresis;
 import dev.covey.master.vpn.ProbeVerdict;
+import dev.covey.master.vpn.ProbedInbound;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;
@@ -115,7 +115,8 @@ final class ProbeCoordinator {
         InboundSpec spec = inbound.spec();
         NodeAssignments.AssignedItem assigned =
                 context.catalog().node(spec.node()).items().get(inbound.key().toString());
-        Optional<String> host = context.member(spec.node()).map(node -> node.spec().publicAddress());
+        Optional<String> host =
+                context.member(spec.node()).map(node -> node.spec().publicAddress());
         if (assigned == null || host.isEmpty()) {
             return Optional.empty();
         }

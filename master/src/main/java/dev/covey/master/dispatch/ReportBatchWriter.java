@@ -2,10 +2,10 @@ package dev.covey.master.dispatch;
 
 import dev.covey.model.Epoch;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitOutcome;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.task.ExponentialBackoff;

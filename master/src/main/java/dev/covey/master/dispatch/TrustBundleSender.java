@@ -2,8 +2,8 @@ package dev.covey.master.dispatch;
 
 import com.google.protobuf.ByteString;
 import dev.covey.master.certificates.ClusterTrust;
-import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.certificates.ObservedCertificates;
+import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
@@ -71,7 +71,8 @@ final class TrustBundleSender {
             Trust.Builder trust = Trust.newBuilder();
             ClusterTrust.of(view).stream()
                     .flatMap(chosen -> chosen.authorities().certificates().stream())
-                    .forEach(c -> trust.addAuthorities(ByteString.copyFrom(X509Fingerprint.der(c))));
+                    .forEach(
+                            c -> trust.addAuthorities(ByteString.copyFrom(X509Fingerprint.der(c))));
             common = trust.build();
         }
         return common;

@@ -5,11 +5,11 @@ import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitOutcome;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.wire.v1.UsageBatch;
@@ -251,7 +251,8 @@ final class UsageLedger {
                                         }));
     }
 
-    private void answered(PendingUsageCommit going, Map<Long, UsageCounter> totals, CommitOutcome outcome) {
+    private void answered(
+            PendingUsageCommit going, Map<Long, UsageCounter> totals, CommitOutcome outcome) {
         switch (outcome) {
             case CommitOutcome.Done done -> onCommitted(going, totals, done.revision());
             case CommitOutcome.Refused(StoreRefusal.Conflict _) -> resolveConflict(going, totals);
@@ -287,7 +288,8 @@ final class UsageLedger {
         }
     }
 
-    private void onCommitted(PendingUsageCommit going, Map<Long, UsageCounter> totals, long revision) {
+    private void onCommitted(
+            PendingUsageCommit going, Map<Long, UsageCounter> totals, long revision) {
         commit = null;
         failures = 0;
         notBefore = Long.MIN_VALUE;

@@ -1,18 +1,18 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.certificates.DomainAccount;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.certificates.DomainAccount;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
@@ -73,6 +73,8 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
             account.ifPresent(made -> builder.expect(DomainAccount.ROW, 0).put(made.put()));
         }
         return CommandPlan.of(
-                builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
+                builder,
+                new Key(Kind.DOMAIN, id),
+                "name %s, cluster %s".formatted(name, of.name()));
     }
 }

@@ -83,7 +83,8 @@ record BalancerDrainer(Resources resources, Instant time) {
     }
 
     private static boolean isReady(Resources resources, String node) {
-        return resources.get(Type.NODE, node)
+        return resources
+                .get(Type.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();

@@ -12,15 +12,15 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.LaunchSettings;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +79,10 @@ record BastionPlanner(
     private void create(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
         String id = situation.id(cluster.id() + " bastion");
         LaunchSettings setting = spec.member().setting();
-        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources, all.instances()).next(id));
+        int port =
+                bastion.port()
+                        .orElseGet(
+                                () -> new NodePortAllocator(resources, all.instances()).next(id));
         InstanceSpec instance =
                 new ContainerSpec(
                         bastion.image(),

@@ -1,21 +1,21 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -56,7 +56,8 @@ public record ChangeElasticCluster(
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old =
+                context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = old.spec().elastic().orElseThrow();
         ElasticSpec asked =
@@ -67,7 +68,8 @@ public record ChangeElasticCluster(
                                 secrets.after(
                                         Optional.of(was.member()), old.key().specRow(), seals),
                                 Optional.of(was));
-        FieldChecks.that(cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
+        FieldChecks.that(
+                cloud(asked).equals(cloud(was)), "cloud", "the same as before", "another place");
         Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);
@@ -89,7 +91,8 @@ public record ChangeElasticCluster(
         boolean renewed = replaced || spec.version() != was.version();
         TransactionBuilder builder =
                 renewed
-                        ? CreateElasticCluster.rolloutOperation(operation, next.name(), cluster, spec)
+                        ? CreateElasticCluster.rolloutOperation(
+                                        operation, next.name(), cluster, spec)
                                 .plan(context)
                                 .builder()
                         : context.newTransaction();

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ElasticSpec;
-import dev.covey.model.SealedSecret;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.LaunchSettings.CpuReporting;
+import dev.covey.model.SealedSecret;
 import java.util.Optional;
 
 /** Decides whether the new servers of a cluster in a cloud get the CPU reporter. */
@@ -15,7 +15,9 @@ final class CpuReportingPolicy {
 
     /** A cluster keeps the reporter once it has it: removing it would cause a needless roll-out. */
     static CpuReporting choose(
-            ElasticClusterInput form, Optional<SealedSecret> userData, Optional<ElasticSpec> before) {
+            ElasticClusterInput form,
+            Optional<SealedSecret> userData,
+            Optional<ElasticSpec> before) {
         boolean needed = form.scaleBy().equals("cpu") && form.maxSize() > form.minSize();
         boolean present =
                 before.filter(

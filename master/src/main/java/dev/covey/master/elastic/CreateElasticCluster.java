@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.ElasticClusterSpec;
@@ -67,9 +67,12 @@ public record CreateElasticCluster(
                                 secrets.after(Optional.empty(), row, seals),
                                 Optional.empty());
         ListenerPortCheck.mustBeFree(context.resources(), cluster, spec, false);
-        TransactionBuilder builder = rolloutOperation(operation, name, cluster, spec).plan(context).builder();
+        TransactionBuilder builder =
+                rolloutOperation(operation, name, cluster, spec).plan(context).builder();
         builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                .create(ResourceMeta.first(cluster, name, context.now()), new ElasticClusterSpec(spec));
+                .create(
+                        ResourceMeta.first(cluster, name, context.now()),
+                        new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), "name " + name);
     }
 

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -32,7 +32,8 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old =
+                context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction().delete(old);
         context.resources().list(Type.DOMAIN).stream()

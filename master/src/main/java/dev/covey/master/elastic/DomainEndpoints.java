@@ -1,21 +1,21 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.certificates.DomainCertificateJob;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ResourceList;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.model.AcmeSettings;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.DnsName;
 import dev.covey.model.DomainSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -48,7 +48,8 @@ public final class DomainEndpoints {
      *
      * @param time cluster time
      */
-    public DomainEndpoints(CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
+    public DomainEndpoints(
+            CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
         this.executor = executor;
         this.seals = seals;
         this.time = time;
@@ -101,7 +102,8 @@ public final class DomainEndpoints {
                         .sorted(Comparator.comparing(Resource::name))
                         .map(views::of)
                         .toList();
-        return result.mark(ApiResponse.json(new ResourceList<>(items, resources.view().revision())));
+        return result.mark(
+                ApiResponse.json(new ResourceList<>(items, resources.view().revision())));
     }
 
     private ApiResponse add(ApiCall call) {

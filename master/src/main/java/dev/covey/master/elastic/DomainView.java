@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.master.platform.api.ViewContext;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.certificates.DomainOrderHistory;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -27,7 +27,8 @@ public record DomainView(
     public static DomainView of(Resource<?, ?> resource, DomainSpec spec, ViewContext context) {
         DomainOrderHistory orders =
                 DomainOrderHistory.of(
-                        context.resources(), context.resources().require(Type.DOMAIN, resource.id()));
+                        context.resources(),
+                        context.resources().require(Type.DOMAIN, resource.id()));
         boolean serves = orders.certificate().isPresent();
         return new DomainView(
                 ResourceHeader.of(resource),

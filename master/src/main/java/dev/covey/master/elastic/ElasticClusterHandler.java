@@ -1,22 +1,22 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.openstack.CloudResourceValidator;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.elastic.autoscaler.ScalingSimulation;
+import dev.covey.master.openstack.CloudResourceValidator;
+import dev.covey.master.openstack.StackEffectHandler;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.openstack.StackEffectHandler;
-import dev.covey.master.elastic.autoscaler.ScalingSimulation;
-import dev.covey.model.FieldChecks;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -58,7 +58,11 @@ public final class ElasticClusterHandler {
     private final IdGenerator ids;
 
     /** Creates the handler. */
-    public ElasticClusterHandler(CommandExecutor executor, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+    public ElasticClusterHandler(
+            CommandExecutor executor,
+            StoreSealer seals,
+            StackEffectHandler keeper,
+            IdGenerator ids) {
         this.executor = executor;
         this.seals = seals;
         this.keeper = keeper;
@@ -78,7 +82,8 @@ public final class ElasticClusterHandler {
                             check(cloud, form);
                         });
         return executor.accept(
-                call, new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
+                call,
+                new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
@@ -123,7 +128,8 @@ public final class ElasticClusterHandler {
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         ObjectNode form = form(json);
         Resources resources = executor.reader().local();
-        resources.require(Type.CLUSTER, cluster)
+        resources
+                .require(Type.CLUSTER, cluster)
                 .spec()
                 .elastic()
                 .filter(ElasticSpec::runsInCloud)
@@ -172,7 +178,8 @@ public final class ElasticClusterHandler {
         long minutes = body.minutes().orElse(60);
         ObjectNode form = form(json);
         form.remove(List.of("load", "minutes"));
-        ScalingPolicy policy = ChangeElasticCluster.previewScale(cluster.spec().elastic().orElseThrow(), form);
+        ScalingPolicy policy =
+                ChangeElasticCluster.previewScale(cluster.spec().elastic().orElseThrow(), form);
         var changes =
                 new ScalingSimulation(policy)
                         .play(policy.least(), load, Duration.ofMinutes(minutes)).stream()
@@ -257,7 +264,8 @@ public final class ElasticClusterHandler {
 
     /** The load to simulate, and the settings to try. */
     public record SimulateScalingRequest(
-            @JsonUnwrapped SimulatedLoadRequest load, @JsonUnwrapped ElasticClusterInput settings) {}
+            @JsonUnwrapped SimulatedLoadRequest load,
+            @JsonUnwrapped ElasticClusterInput settings) {}
 
     /**
      * The initial size and the changes in a simulation.

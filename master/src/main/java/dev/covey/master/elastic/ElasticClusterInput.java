@@ -1,10 +1,9 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.instances.InstanceAccessInput;
 import dev.covey.master.instances.ImageChecks;
+import dev.covey.master.instances.InstanceAccessInput;
 import dev.covey.master.platform.http.MergePatch;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.CloudSpec;
@@ -13,15 +12,16 @@ import dev.covey.model.ContainerSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
@@ -202,7 +202,9 @@ public record ElasticClusterInput(
      * @param before the previous spec, whose version is kept if the instance template is unchanged
      */
     ElasticSpec spec(
-            Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
+            Resources resources,
+            ElasticSecrets.SealedSecrets secrets,
+            Optional<ElasticSpec> before) {
         InstanceSpec member =
                 cloud.isEmpty()
                         ? onWorkers(resources, secrets)
@@ -318,7 +320,9 @@ public record ElasticClusterInput(
     }
 
     private InstanceSpec inCloud(
-            Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
+            Resources resources,
+            ElasticSecrets.SealedSecrets secrets,
+            Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
         FieldChecks.that(command.isEmpty(), "command", "none in a cloud: use userData", "one");
         FieldChecks.that(

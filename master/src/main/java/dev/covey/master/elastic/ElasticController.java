@@ -3,8 +3,8 @@ package dev.covey.master.elastic;
 import dev.covey.master.certificates.DomainAccount;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.membership.ObservedNode;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InstanceSpec;
@@ -17,12 +17,12 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
@@ -118,7 +118,8 @@ public final class ElasticController implements Controller {
     }
 
     /** Deletes the resources of a deleted cluster. */
-    private static ReconcilePlan deleteOwned(String key, OwnedResources all, ReconcileContext context) {
+    private static ReconcilePlan deleteOwned(
+            String key, OwnedResources all, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         all.balancers().forEach(builder::delete);
         all.bastions().forEach(builder::delete);
@@ -126,8 +127,7 @@ public final class ElasticController implements Controller {
         if (all.members().size() > MAX_AT_ONCE) {
             return ReconcilePlan.of(builder, "deleting instances").withRequeueAfter(SOON);
         }
-        context
-                .untrackedView()
+        context.untrackedView()
                 .get(ElasticState.row(key))
                 .ifPresent(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
         return ReconcilePlan.of(builder, "the cluster is gone");

@@ -1,12 +1,12 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
-import dev.covey.master.instances.IpAddressAllocator;
+import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ElasticState.Version;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.SpreadState;
-import dev.covey.master.elastic.autoscaler.Autoscaler;
+import dev.covey.master.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
@@ -17,15 +17,15 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +80,8 @@ final class ElasticReconciler {
         ElasticState before =
                 ElasticState.of(resources.view(), cluster.id())
                         .orElseGet(() -> ElasticState.first(spec.scale().least()));
-        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
+        ObservedMembers observedMembers =
+                new ObservedMembers(cluster.id(), resources, all, before, context.time());
         List<ElasticMember> members = observedMembers.members();
         if (hasFailed(before, members)) {
             return rollBack(before);
@@ -105,7 +106,8 @@ final class ElasticReconciler {
                 !spec.usesWorkerBalancers()
                         || new LoadBalancerPlanner(cluster, resources, all, context, builder)
                                 .reconcile(spec.entrance(), leaving.keySet(), removed);
-        ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(spec, sized.size(), wanted.number(), members);
+        ElasticStatusBuilder statusBuilder =
+                new ElasticStatusBuilder(spec, sized.size(), wanted.number(), members);
         List<String> warnings =
                 Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
                         .flatMap(Optional::stream)
@@ -128,7 +130,8 @@ final class ElasticReconciler {
         return save(before, after);
     }
 
-    private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
+    private ReplicaPlanner.Steps steps(
+            int size, List<ElasticMember> members, int refused, SpreadState spread) {
         Duration drain = Duration.ofSeconds(spec.entrance().drainSeconds());
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
         return new ReplicaPlanner(
@@ -160,11 +163,13 @@ final class ElasticReconciler {
     private ReconcilePlan save(ElasticState before, ElasticState after) {
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
-            builder.expect(ElasticState.row(cluster.id()), row.map(StoreRow::modRevision).orElse(0L));
+            builder.expect(
+                    ElasticState.row(cluster.id()), row.map(StoreRow::modRevision).orElse(0L));
             builder.put(after.put(cluster.id()));
             emitEvents(before, after);
         }
-        return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.answering(), after.size()));
+        return ReconcilePlan.of(
+                builder, "%d of %d healthy".formatted(after.answering(), after.size()));
     }
 
     private ElasticState.Decision size(ElasticState before, List<ElasticMember> members) {
@@ -177,13 +182,16 @@ final class ElasticReconciler {
             String which = isNode() ? "" : member.id();
             points.put(
                     member.id(),
-                    metricSources(member).map(place -> loads.of(place, which, policy.measure())).toList());
+                    metricSources(member)
+                            .map(place -> loads.of(place, which, policy.measure()))
+                            .toList());
         }
         Autoscaler.Decision decision =
                 new Autoscaler(policy)
                         .decide(
                                 before.size(),
-                                LoadHistory.of(members, points, waits, policy.full(), context.time()),
+                                LoadHistory.of(
+                                        members, points, waits, policy.full(), context.time()),
                                 Duration.between(before.lastChange(false), context.time()));
         return new ElasticState.Decision(
                 context.time(), before.size(), decision.size(), decision.why());
@@ -218,7 +226,8 @@ final class ElasticReconciler {
         if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
             return false;
         }
-        List<ElasticMember> fresh = members.stream().filter(m -> m.version() == spec.version()).toList();
+        List<ElasticMember> fresh =
+                members.stream().filter(m -> m.version() == spec.version()).toList();
         boolean dead =
                 fresh.stream().noneMatch(ElasticMember::isHealthy)
                         && fresh.stream()
@@ -248,7 +257,10 @@ final class ElasticReconciler {
         int number = last;
         for (int made = 0; made < count; made++) {
             number++;
-            while (resources.view().get(Key.nameRow(Kind.INSTANCE, base + "-" + number)).isPresent()) {
+            while (resources
+                    .view()
+                    .get(Key.nameRow(Kind.INSTANCE, base + "-" + number))
+                    .isPresent()) {
                 number++;
             }
             String id = context.id(cluster.id() + " " + number);
@@ -297,7 +309,8 @@ final class ElasticReconciler {
         return leaving;
     }
 
-    private static Map<String, ElasticState.Seen> seen(List<ElasticMember> members, Set<String> removed) {
+    private static Map<String, ElasticState.Seen> seen(
+            List<ElasticMember> members, Set<String> removed) {
         Map<String, ElasticState.Seen> seen = new HashMap<>();
         members.stream()
                 .filter(m -> !removed.contains(m.id()))

@@ -31,7 +31,9 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
     /** Returns whether the desired number of instances are healthy and none is outdated. */
     boolean isDone() {
         return updatedCount() >= size
-                && members.stream().filter(ElasticMember::stays).allMatch(m -> m.version() == version);
+                && members.stream()
+                        .filter(ElasticMember::stays)
+                        .allMatch(m -> m.version() == version);
     }
 
     /** Returns the status for a cluster without a load balancer. */
@@ -60,7 +62,9 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
                     members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
             return status(
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
-                    "%d of %d instances are healthy. %s".formatted(healthyCount(), size, why).strip());
+                    "%d of %d instances are healthy. %s"
+                            .formatted(healthyCount(), size, why)
+                            .strip());
         }
         String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
         return status(State.ACTIVE, fault.orElse(why.strip()));

@@ -1,11 +1,11 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.instances.InstanceView;
-import dev.covey.master.instances.LaunchFields;
-import dev.covey.master.platform.api.ViewContext;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.instances.InstanceView;
+import dev.covey.master.instances.LaunchFields;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;

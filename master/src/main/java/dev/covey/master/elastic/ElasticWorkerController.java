@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.platform.operations.OperationHistory;
-import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -15,8 +15,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -73,7 +73,10 @@ public final class ElasticWorkerController implements Controller {
                     .forEach(i -> keys.add(i.id()));
         }
         resources.list(Type.NODE).stream()
-                .flatMap(node -> Stream.ofNullable(node.meta().labels().get(ElasticWorkerSetup.LABEL)))
+                .flatMap(
+                        node ->
+                                Stream.ofNullable(
+                                        node.meta().labels().get(ElasticWorkerSetup.LABEL)))
                 .forEach(keys::add);
         return keys;
     }
@@ -93,10 +96,12 @@ public final class ElasticWorkerController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        Optional<Resource<InstanceSpec, InstanceStatus>> instance = resources.get(Type.INSTANCE, key);
+        Optional<Resource<InstanceSpec, InstanceStatus>> instance =
+                resources.get(Type.INSTANCE, key);
         Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(resources, key);
         if (node.isEmpty()) {
-            return instance.map(i -> order(ElasticWorkerSetup.JOINS, i.name(), key, resources, context))
+            return instance.map(
+                            i -> order(ElasticWorkerSetup.JOINS, i.name(), key, resources, context))
                     .orElse(ReconcilePlan.NOTHING);
         }
         boolean drains = node.get().spec().availability() == NodeSpec.Availability.DRAINED;
@@ -117,14 +122,20 @@ public final class ElasticWorkerController implements Controller {
 
     /** Starts an operation unless one is running or has failed recently. */
     private static ReconcilePlan order(
-            String type, String subject, String instance, Resources resources, ReconcileContext context) {
+            String type,
+            String subject,
+            String instance,
+            Resources resources,
+            ReconcileContext context) {
         OperationHistory history =
                 OperationHistory.of(
                         resources,
                         each ->
                                 each.spec().type().equals(type)
                                         && instance.equals(
-                                                each.spec().parameters().get(ElasticWorkerSetup.INSTANCE)));
+                                                each.spec()
+                                                        .parameters()
+                                                        .get(ElasticWorkerSetup.INSTANCE)));
         Optional<Instant> next = history.next(Instant.EPOCH, context.time(), AGAIN);
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;
@@ -132,7 +143,8 @@ public final class ElasticWorkerController implements Controller {
         if (next.get().isAfter(context.time())) {
             return ReconcilePlan.later(Duration.between(context.time(), next.get()));
         }
-        DueOperation due = new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
+        DueOperation due =
+                new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
         return ReconcilePlan.of(
                 due.begin(context, instance + " after " + history.before()),
                 subject + " joins or leaves");

@@ -1,15 +1,15 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.membership.ChangeNode;
 import dev.covey.master.membership.NodeInput;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.vpn.CreateInbound;
 import dev.covey.master.vpn.InboundInput;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -69,7 +69,9 @@ public record ElasticWorkerJoinJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        String id =
+                Objects.requireNonNull(
+                        context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
         context.stage(INVITE);
         steps.run(context, "invite", new StartElasticWorker(id, writer, seals));
         context.stage(JOIN);
@@ -115,8 +117,13 @@ public record ElasticWorkerJoinJob(
             context.step();
             Resources resources = context.resources();
             Optional<Resource<NodeSpec, NodeStatus>> node =
-                    resources.named(Type.NODE, resources.require(Type.INSTANCE, id).name())
-                            .filter(n -> n.status().filter(ElasticWorkerJoinJob::isReady).isPresent());
+                    resources
+                            .named(Type.NODE, resources.require(Type.INSTANCE, id).name())
+                            .filter(
+                                    n ->
+                                            n.status()
+                                                    .filter(ElasticWorkerJoinJob::isReady)
+                                                    .isPresent());
             if (node.isPresent()) {
                 return node.get();
             }

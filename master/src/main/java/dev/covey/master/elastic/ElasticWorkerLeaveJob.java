@@ -1,12 +1,12 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.membership.ChangeNode;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.master.membership.NodeInput;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -39,8 +39,11 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements Operation
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(LEAVE);
-        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
-        Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(context.resources(), id);
+        String id =
+                Objects.requireNonNull(
+                        context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        Optional<Resource<NodeSpec, NodeStatus>> node =
+                ElasticWorkerSetup.node(context.resources(), id);
         if (node.isEmpty()) {
             return "the worker was already removed";
         }

@@ -42,7 +42,9 @@ public final class ListenerPortCheck {
             if (balancer.spec().cluster().equals(cluster)) {
                 PortPlan plan =
                         new PortPlan(
-                                resources, resources.require(Type.NODE, balancer.spec().node()), "");
+                                resources,
+                                resources.require(Type.NODE, balancer.spec().node()),
+                                "");
                 wanted.stream()
                         .filter(port -> !balancer.spec().ports().contains(port))
                         .forEach(plan::free);

@@ -26,7 +26,8 @@ final class LoadBalancerPlacer {
     private final Resources resources;
     private final List<Resource<InstanceSpec, InstanceStatus>> instances;
 
-    LoadBalancerPlacer(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
+    LoadBalancerPlacer(
+            Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
         this.resources = resources;
         this.instances = instances;
     }

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.certificates.DomainAccount;
+import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec.ListenerSpec;
@@ -11,14 +11,14 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.LoadBalancerSpec.Member;
 import dev.covey.model.LoadBalancerSpec.ServedDomain;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +50,12 @@ record LoadBalancerPlanner(
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<ServedDomain> domains = domains();
-        String account = DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
+        String account =
+                DomainAccount.of(resources.view()).map(DomainAccount::thumbprint).orElse("");
         LoadBalancerSpec any =
                 new LoadBalancerSpec(cluster.id(), "any", spec, members, domains, account);
-        List<String> chosen = new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
+        List<String> chosen =
+                new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
         for (String node : chosen) {
             LoadBalancerSpec wanted = any.on(node);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.master.platform.api.ViewContext;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.LoadBalancerSpec;

@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState.Presence;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
+import dev.covey.master.elastic.state.ElasticState.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

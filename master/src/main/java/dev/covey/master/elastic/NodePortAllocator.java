@@ -28,7 +28,8 @@ final class NodePortAllocator {
                 i -> i.spec().ports().stream().map(PublishedPort::outside).forEach(taken::add));
         resources.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
         resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
-        resources.list(Type.CLUSTER)
+        resources
+                .list(Type.CLUSTER)
                 .forEach(
                         c ->
                                 c.spec()

@@ -1,10 +1,10 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ElasticState.Presence;
 import dev.covey.master.elastic.state.ElasticState.Seen;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedBalancer.Health;
 import dev.covey.master.elastic.state.ObservedStack;
@@ -27,7 +27,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the health of a cluster's instances from workers' reports. */
-record ObservedMembers(String cluster, Resources resources, OwnedResources all, ElasticState before, Instant time) {
+record ObservedMembers(
+        String cluster,
+        Resources resources,
+        OwnedResources all,
+        ElasticState before,
+        Instant time) {
 
     /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
@@ -51,7 +56,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         return Stream.concat(
                         all.balancers().stream()
                                 .filter(b -> b.spec().drain().isEmpty())
-                                .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
+                                .flatMap(
+                                        b -> ObservedBalancer.of(resources.view(), b.id()).stream())
                                 .filter(b -> b.state().equals("failed"))
                                 .map(ObservedBalancer::why),
                         inCloud().stream()
@@ -148,7 +154,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     }
 
     private Optional<Instant> lostSince(String worker) {
-        return resources.get(Type.NODE, worker)
+        return resources
+                .get(Type.NODE, worker)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.LOST)
                 .map(NodeStatus::since);

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -39,6 +39,7 @@ public record RemoveDomain(String cluster, String name, OptionalLong revision) i
             throw new ProblemException(new Problem.NotFound(Kind.DOMAIN, name));
         }
         CommandPreconditions.revision(old, revision);
-        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(
+                context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

@@ -57,7 +57,10 @@ record ReplicaPlanner(
         boolean rolling = fresh < staying.size();
         int missing = size - staying.size();
         // A displaced instance is always replaced before it leaves, whatever an update may do.
-        int surge = Math.max(rollout.surge(), staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
+        int surge =
+                Math.max(
+                        rollout.surge(),
+                        staying.stream().anyMatch(ElasticMember::displaced) ? 1 : 0);
         int beside = rolling ? Math.min(size - fresh, missing + surge) : 0;
         surplus(staying, replaced).forEach(m -> leave.add(m.id()));
         Set<String> remove = new TreeSet<>();
@@ -111,14 +114,16 @@ record ReplicaPlanner(
     private List<ElasticMember> surplus(List<ElasticMember> staying, Set<String> replaced) {
         boolean rolling = staying.stream().anyMatch(m -> replaced.contains(m.id()));
         Duration ready = Duration.ofSeconds(rolling ? rollout.readySeconds() : 0);
-        long serving = staying.stream().filter(m -> m.hasBeen(Presence.ANSWERING, ready, now)).count();
+        long serving =
+                staying.stream().filter(m -> m.hasBeen(Presence.ANSWERING, ready, now)).count();
         if (!rolling) {
             return firstToGo(
                     staying.stream().filter(m -> !m.scaleInProtected()).toList(),
                     staying,
                     staying.size() - size);
         }
-        List<ElasticMember> candidates = staying.stream().filter(m -> replaced.contains(m.id())).toList();
+        List<ElasticMember> candidates =
+                staying.stream().filter(m -> replaced.contains(m.id())).toList();
         if (serving > size) {
             return firstToGo(candidates, staying, serving - size);
         }
@@ -127,14 +132,18 @@ record ReplicaPlanner(
     }
 
     /** Picks the unhealthy, then the outdated, then those in the fullest zone and worker. */
-    private List<ElasticMember> firstToGo(List<ElasticMember> candidates, List<ElasticMember> members, long count) {
+    private List<ElasticMember> firstToGo(
+            List<ElasticMember> candidates, List<ElasticMember> members, long count) {
         if (count <= 0) {
             return List.of();
         }
         SpreadCounts counts =
                 new SpreadCounts(
                         resources,
-                        members.stream().filter(ElasticMember::stays).map(ElasticMember::worker).toList());
+                        members.stream()
+                                .filter(ElasticMember::stays)
+                                .map(ElasticMember::worker)
+                                .toList());
         Comparator<ElasticMember> order =
                 Comparator.comparing(ElasticMember::isHealthy)
                         .thenComparing(m -> !m.displaced())

@@ -62,6 +62,9 @@ final class RollbackNotice {
     private static String image(Resources resources, InstanceSpec member) {
         return member.runsInCloud()
                 ? member.image()
-                : resources.get(Type.IMAGE, member.image()).map(Resource::name).orElse(member.image());
+                : resources
+                        .get(Type.IMAGE, member.image())
+                        .map(Resource::name)
+                        .orElse(member.image());
     }
 }

@@ -1,9 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;

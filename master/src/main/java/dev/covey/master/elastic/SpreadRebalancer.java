@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Restores the spread of an elastic cluster by naming one instance at a time for {@link ReplicaPlanner} to
- * replace. Every move strictly improves the spread, so moves come to an end. Used for one pass.
+ * Restores the spread of an elastic cluster by naming one instance at a time for {@link
+ * ReplicaPlanner} to replace. Every move strictly improves the spread, so moves come to an end.
+ * Used for one pass.
  */
 final class SpreadRebalancer {
 
@@ -173,15 +174,18 @@ final class SpreadRebalancer {
     }
 
     /** Finds the most crowded candidate for which a less crowded worker has room. */
-    private Optional<Move> findMove(WorkerInventory workers, List<ElasticMember> candidates, Set<String> avoided) {
+    private Optional<Move> findMove(
+            WorkerInventory workers, List<ElasticMember> candidates, Set<String> avoided) {
         SpreadCounts counts = counts(workers, _ -> true);
         Scheduler scheduler = workers.scheduler();
-        ResourceRequirements requirements = workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
+        ResourceRequirements requirements =
+                workers.need(spec.member().container().orElseThrow()).failedOn(avoided);
         List<ElasticMember> ordered =
                 candidates.stream()
                         .filter(m -> workers.isOpen(m.worker()))
                         .sorted(
-                                Comparator.comparingLong((ElasticMember m) -> -counts.crowding(m.worker()))
+                                Comparator.comparingLong(
+                                                (ElasticMember m) -> -counts.crowding(m.worker()))
                                         .thenComparing(ElasticMember::createdAt)
                                         .thenComparing(ElasticMember::id))
                         .toList();

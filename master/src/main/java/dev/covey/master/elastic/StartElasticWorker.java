@@ -2,8 +2,8 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ContainerSpec;
@@ -12,13 +12,13 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
-import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinSecret;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Set;
 
@@ -27,7 +27,8 @@ import java.util.Set;
  *
  * @param instance id
  */
-public record StartElasticWorker(String instance, Writer writer, StoreSealer seals) implements Command {
+public record StartElasticWorker(String instance, Writer writer, StoreSealer seals)
+        implements Command {
 
     /** Allows time for scheduling and for copying the image. */
     private static final Duration LIFE = Duration.ofHours(6);
@@ -62,7 +63,11 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
             JoinSecret secret = JoinSecret.generate(context.ids()::secret);
             JoinStringSpec string =
                     JoinStringSpec.withoutApproval(
-                            Set.of(NodeRole.WORKER), secret.hash(), context.now().plus(LIFE), 1, "");
+                            Set.of(NodeRole.WORKER),
+                            secret.hash(),
+                            context.now().plus(LIFE),
+                            1,
+                            "");
             String id = context.ids().id();
             String line =
                     QUICKLY
@@ -78,7 +83,9 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
                         case ContainerSpec container ->
                                 container.started(ElasticWorkerSetup.LINE, seals.seal(row, line));
                     };
-            builder.create(ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now()), string)
+            builder.create(
+                            ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now()),
+                            string)
                     .update(old, old.meta().next(), invited);
         }
         return CommandPlan.of(builder, old.key(), "name " + old.name());

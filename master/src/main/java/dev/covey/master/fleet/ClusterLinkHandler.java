@@ -1,9 +1,9 @@
 package dev.covey.master.fleet;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
@@ -31,7 +31,12 @@ public final class ClusterLinkHandler {
     private final IdGenerator ids;
 
     /** Creates the handler. */
-    public ClusterLinkHandler(CommandExecutor executor, RemoteClient client, LinkedClusterCache cache, StoreSealer seals, IdGenerator ids) {
+    public ClusterLinkHandler(
+            CommandExecutor executor,
+            RemoteClient client,
+            LinkedClusterCache cache,
+            StoreSealer seals,
+            IdGenerator ids) {
         this.executor = executor;
         this.client = client;
         this.cache = cache;
@@ -81,7 +86,8 @@ public final class ClusterLinkHandler {
                             "an API token, as 'covey token create' prints it there",
                             "something else"));
         }
-        return new RemoteClusterAccess(addresses.stream().map(ClusterLinkHandler::endpoint).toList(), digest, token);
+        return new RemoteClusterAccess(
+                addresses.stream().map(ClusterLinkHandler::endpoint).toList(), digest, token);
     }
 
     private static HostPort endpoint(String address) {

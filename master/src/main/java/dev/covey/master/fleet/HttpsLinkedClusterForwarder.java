@@ -1,13 +1,13 @@
 package dev.covey.master.fleet;
 
-import dev.covey.master.platform.forwarding.EventStreamRelay;
-import dev.covey.master.platform.auth.OnBehalfHeaders;
-import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.LinkedClusterForwarder;
+import dev.covey.master.platform.auth.OnBehalfHeaders;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.forwarding.EventStreamRelay;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.SseWriter;
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Problem;
@@ -54,7 +54,8 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
     private final EventStreamRelay relay;
 
     /** Creates a forwarder; event streams go through the relay. */
-    public HttpsLinkedClusterForwarder(RemoteClient client, StoreSealer seals, EventStreamRelay relay) {
+    public HttpsLinkedClusterForwarder(
+            RemoteClient client, StoreSealer seals, EventStreamRelay relay) {
         this.client = client;
         this.seals = seals;
         this.relay = relay;
@@ -62,7 +63,8 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
 
     @Override
     public ApiResponse forward(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
-        RemoteResponse remoteResponse = client.ask(RemoteClusterAccess.of(cluster, seals), question(call));
+        RemoteResponse remoteResponse =
+                client.ask(RemoteClusterAccess.of(cluster, seals), question(call));
         if (remoteResponse.status() == 401 || remoteResponse.status() / 100 == 3) {
             remoteResponse.close();
             throw unexpectedResponse(cluster, remoteResponse.status());
@@ -72,7 +74,8 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
                     case RemoteResponse.Content.Events(InputStream events) ->
                             ApiResponse.stream(SseWriter.TYPE, out -> relay.copy(events, out));
                     case RemoteResponse.Content.Whole(byte[] bytes) ->
-                            ApiResponse.of(remoteResponse.status(), type(remoteResponse, cluster), bytes);
+                            ApiResponse.of(
+                                    remoteResponse.status(), type(remoteResponse, cluster), bytes);
                 };
         for (String name : HANDED_BACK) {
             var value = remoteResponse.header().apply(name);
@@ -104,7 +107,8 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
 
     private static String type(RemoteResponse remoteResponse, Resource<?, ?> cluster) {
         String type =
-                remoteResponse.header()
+                remoteResponse
+                        .header()
                         .apply("Content-Type")
                         .orElse("")
                         .split(";", 2)[0]
@@ -116,13 +120,15 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
         return type;
     }
 
-    private static ApiResponse located(ApiResponse response, RemoteResponse remoteResponse, ApiCall call) {
+    private static ApiResponse located(
+            ApiResponse response, RemoteResponse remoteResponse, ApiCall call) {
         String before =
                 String.join(
                         "/",
                         List.of(call.request().target().path().split("/", SEGMENTS_BEFORE + 1))
                                 .subList(0, SEGMENTS_BEFORE));
-        return remoteResponse.header()
+        return remoteResponse
+                .header()
                 .apply("Location")
                 .filter(path -> path.startsWith(ApiEndpoint.SELF + "/"))
                 .map(path -> path.substring(ApiEndpoint.SELF.length()))

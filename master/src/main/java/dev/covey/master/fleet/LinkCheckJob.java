@@ -1,8 +1,8 @@
 package dev.covey.master.fleet;
 
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Resource;
@@ -44,7 +44,8 @@ public final class LinkCheckJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         context.stage(LOOK);
         String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
-        Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
+        Resource<ClusterSpec, ClusterStatus> cluster =
+                context.resources().require(Type.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
         context.log(
                 "'%s' is %s: %d masters, %d workers, %d users"

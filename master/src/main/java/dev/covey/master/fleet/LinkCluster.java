@@ -1,24 +1,24 @@
 package dev.covey.master.fleet;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;

@@ -36,13 +36,16 @@ public final class LinkedClusterCache {
     void missed(String cluster, String why, Instant at) {
         byCluster.merge(
                 cluster,
-                new LinkedClusterHealth(Optional.empty(), Optional.of(new LinkedClusterHealth.Away(at, why))),
+                new LinkedClusterHealth(
+                        Optional.empty(), Optional.of(new LinkedClusterHealth.Away(at, why))),
                 (was, _) ->
                         new LinkedClusterHealth(
                                 was.last(),
                                 Optional.of(
                                         new LinkedClusterHealth.Away(
-                                                was.away().map(LinkedClusterHealth.Away::since).orElse(at),
+                                                was.away()
+                                                        .map(LinkedClusterHealth.Away::since)
+                                                        .orElse(at),
                                                 why))));
         changes.incrementAndGet();
     }

@@ -71,7 +71,8 @@ public final class LinkedClusterPoller {
 
     private void poll(Resource<ClusterSpec, ClusterStatus> cluster) {
         try {
-            LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
+            LinkedClusterSnapshot snapshot =
+                    client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
             if (!snapshot.cluster().equals(cluster.id())) {
                 throw new ProblemException(
                         new Problem.Failed("another_cluster", "Another cluster answers there."));

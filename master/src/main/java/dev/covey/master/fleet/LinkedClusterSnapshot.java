@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
  * @param cluster its id
  * @param at cluster time of this cluster
  */
-public record LinkedClusterSnapshot(String cluster, String name, ClusterStatus status, Counts counts, Instant at) {
+public record LinkedClusterSnapshot(
+        String cluster, String name, ClusterStatus status, Counts counts, Instant at) {
 
     private static final int MAX_WARNINGS = 20;
     private static final int LONGEST = 300;

@@ -94,7 +94,8 @@ public final class RemoteClient {
 
     /** Fetches a linked cluster's status. */
     public LinkedClusterSnapshot fetchStatus(RemoteClusterAccess access) {
-        return LinkedClusterSnapshot.of(ask(access, RemoteRequest.read("/v1/clusters/self")).json(), time.instant());
+        return LinkedClusterSnapshot.of(
+                ask(access, RemoteRequest.read("/v1/clusters/self")).json(), time.instant());
     }
 
     /** Closes the clients for all CAs except these. */
@@ -111,7 +112,8 @@ public final class RemoteClient {
                         });
     }
 
-    private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request) throws IOException {
+    private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request)
+            throws IOException {
         CompletableFuture<HttpResponse<RemoteResponse.Content>> coming =
                 byAuthority
                         .computeIfAbsent(access.caDigest(), this::client)
@@ -121,7 +123,8 @@ public final class RemoteClient {
         try {
             HttpResponse<RemoteResponse.Content> answer =
                     coming.get(longest.toNanos(), TimeUnit.NANOSECONDS);
-            return new RemoteResponse(answer.statusCode(), answer.headers()::firstValue, answer.body());
+            return new RemoteResponse(
+                    answer.statusCode(), answer.headers()::firstValue, answer.body());
         } catch (TimeoutException e) {
             throw new HttpTimeoutException("no complete response in " + longest.toSeconds() + " s");
         } catch (InterruptedException e) {

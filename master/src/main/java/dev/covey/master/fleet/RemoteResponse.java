@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
  *
  * @param header finds the first value of a header
  */
-public record RemoteResponse(int status, Function<String, Optional<String>> header, Content content) {
+public record RemoteResponse(
+        int status, Function<String, Optional<String>> header, Content content) {
 
     /** Response size limit, larger than any list page. */
     static final int LARGEST = 8 << 20;

@@ -1,9 +1,9 @@
 package dev.covey.master.fleet;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -36,7 +36,8 @@ public record UnlinkCluster(String cluster, OptionalLong revision, boolean forge
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        Resource<ClusterSpec, ClusterStatus> old =
+                context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         RemoteCluster remote = linked(old);
         TransactionBuilder builder = context.newTransaction();

@@ -1,7 +1,7 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ContainerSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
@@ -20,7 +20,10 @@ final class AffinityValidator {
 
     /** Validates the constraints and returns them with node names resolved to ids. */
     static Placement feasible(Resources resources, Placement placement) {
-        Placement found = preferring(resources, placement.node().isEmpty() ? placement : at(resources, placement));
+        Placement found =
+                preferring(
+                        resources,
+                        placement.node().isEmpty() ? placement : at(resources, placement));
         if (!placement.together().isEmpty()) {
             resources.list(Type.CONTAINER).stream()
                     .filter(other -> other.spec().wish().together().equals(placement.together()))
@@ -38,7 +41,12 @@ final class AffinityValidator {
                 "zone",
                 "that of node " + node.name() + (zone.isEmpty() ? ", which has none" : ": " + zone),
                 placement.zone());
-        return new Placement(node.id(), placement.zone(), placement.apart(), placement.together(), placement.prefer());
+        return new Placement(
+                node.id(),
+                placement.zone(),
+                placement.apart(),
+                placement.together(),
+                placement.prefer());
     }
 
     private static Placement preferring(Resources resources, Placement placement) {
@@ -53,7 +61,8 @@ final class AffinityValidator {
                 placement.prefer());
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.prefer());
         FieldChecks.that(node.spec().worker(), "prefer", "a worker", node.name());
-        return new Placement("", placement.zone(), placement.apart(), placement.together(), node.id());
+        return new Placement(
+                "", placement.zone(), placement.apart(), placement.together(), node.id());
     }
 
     private static void agree(Placement placement, Resource<ContainerSpec, InstanceStatus> other) {

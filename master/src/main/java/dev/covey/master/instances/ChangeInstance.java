@@ -1,10 +1,10 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;

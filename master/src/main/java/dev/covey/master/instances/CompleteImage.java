@@ -1,8 +1,8 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;

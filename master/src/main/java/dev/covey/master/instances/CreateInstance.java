@@ -1,8 +1,8 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
@@ -11,14 +11,14 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.NoStatus;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
-import dev.covey.model.LaunchSettings;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

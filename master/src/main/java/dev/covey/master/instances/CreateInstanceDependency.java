@@ -1,8 +1,8 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
@@ -27,6 +27,8 @@ public record CreateInstanceDependency(String name, ResourceSpec part) implement
     public CommandPlan plan(CommandContext context) {
         ResourceMeta meta = context.newMeta(name);
         return CommandPlan.of(
-                context.newTransaction().create(meta, part), new Key(kind(), meta.id()), "name " + name);
+                context.newTransaction().create(meta, part),
+                new Key(kind(), meta.id()),
+                "name " + name);
     }
 }

@@ -1,15 +1,15 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.Resource;
 import dev.covey.model.PrivateSubnet;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import java.util.OptionalLong;
@@ -30,6 +30,7 @@ public record DeleteInstance(String instance, OptionalLong revision) implements 
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
         CommandPreconditions.revision(old, revision);
-        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(
+                context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

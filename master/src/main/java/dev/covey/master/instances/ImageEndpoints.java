@@ -1,20 +1,20 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.membership.ServerProvisioner;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.membership.ServerProvisioner;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
@@ -54,7 +54,12 @@ public final class ImageEndpoints {
      * @param blobs image contents on this master
      * @param passwords holds registry passwords
      */
-    public ImageEndpoints(CommandExecutor executor, ListHandler lists, BlobStore blobs, ServerProvisioner passwords, IdGenerator ids) {
+    public ImageEndpoints(
+            CommandExecutor executor,
+            ListHandler lists,
+            BlobStore blobs,
+            ServerProvisioner passwords,
+            IdGenerator ids) {
         this.executor = executor;
         this.lists = lists;
         this.blobs = blobs;

@@ -1,12 +1,12 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.membership.ssh.SshCredentials;
-import dev.covey.master.membership.ssh.PendingSshCredentials;
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.Scheduler;
 import dev.covey.master.instances.scheduler.WorkerInventory;
+import dev.covey.master.membership.ssh.PendingSshCredentials;
+import dev.covey.master.membership.ssh.SshCredentials;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -23,7 +23,8 @@ import java.util.Set;
  * Pulls an image from a registry through one worker, so that all workers run the same copy. One
  * that is left half-way is begun again.
  */
-public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials passwords) implements OperationJob {
+public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials passwords)
+        implements OperationJob {
 
     private static final String PULL = "Pull it from the registry";
 
@@ -62,13 +63,22 @@ public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials password
     private static String worker(Resources resources, String wished) {
         Scheduler scheduler = new WorkerInventory(resources, _ -> false).scheduler();
         ResourceRequirements requirements =
-                new ResourceRequirements(0, 0, 0, Set.of(), false, false, new Placement(wished, "", "", ""), Set.of());
+                new ResourceRequirements(
+                        0,
+                        0,
+                        0,
+                        Set.of(),
+                        false,
+                        false,
+                        new Placement(wished, "", "", ""),
+                        Set.of());
         return scheduler
                 .place(requirements)
                 .orElseThrow(
                         () ->
                                 new ProblemException(
-                                        new Problem.Failed("no_worker", scheduler.why(requirements))))
+                                        new Problem.Failed(
+                                                "no_worker", scheduler.why(requirements))))
                 .id();
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Problem;
@@ -44,7 +44,11 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
         }
     }
 
-    private void receive(JobContext context, NodeRequestBroker.ActiveRequest worker, String name, ImageSpec image)
+    private void receive(
+            JobContext context,
+            NodeRequestBroker.ActiveRequest worker,
+            String name,
+            ImageSpec image)
             throws InterruptedException, IOException {
         boolean whole = false;
         try {

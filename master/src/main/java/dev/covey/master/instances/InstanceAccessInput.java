@@ -1,9 +1,9 @@
 package dev.covey.master.instances;
 
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ContainerPrivileges;
-import dev.covey.model.SealedSecret;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
@@ -31,6 +31,7 @@ public record InstanceAccessInput(String network, String keypair, ContainerPrivi
     /** Enforces the clouds' size limit on all user data. */
     public static void userData(String text) {
         int bytes = text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
-        FieldChecks.that(bytes <= LaunchSettings.MAX_USER_DATA, "userData", "at most 48 KiB", bytes);
+        FieldChecks.that(
+                bytes <= LaunchSettings.MAX_USER_DATA, "userData", "at most 48 KiB", bytes);
     }
 }

@@ -1,18 +1,18 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.FieldChecks;
@@ -60,7 +60,8 @@ public final class InstanceConsoleEndpoints {
     private record Running(String actor, NodeRequestBroker.ActiveRequest begun) {}
 
     /** Creates the endpoints. */
-    public InstanceConsoleEndpoints(CommandExecutor executor, NodeRequestBroker broker, IdGenerator ids) {
+    public InstanceConsoleEndpoints(
+            CommandExecutor executor, NodeRequestBroker broker, IdGenerator ids) {
         this.executor = executor;
         this.broker = broker;
         this.ids = ids;
@@ -130,7 +131,8 @@ public final class InstanceConsoleEndpoints {
             return failureLog(failure.get(), what);
         }
         NodeRequestBroker.ActiveRequest request = ask(call, Errand.newBuilder().setReadLog(what));
-        return ApiResponse.stream(SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
+        return ApiResponse.stream(
+                SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
     }
 
     /** Returns the failure whose log is meant: on request, or because the instance is gone. */
@@ -173,7 +175,11 @@ public final class InstanceConsoleEndpoints {
                             failure.node(),
                             Errand.newBuilder().setInstance(failure.id()).setReadLog(what));
             return ApiResponse.stream(
-                    SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).note(summary).pass());
+                    SseWriter.TYPE,
+                    out ->
+                            new InstanceOutputRelay(request, new SseWriter(out))
+                                    .note(summary)
+                                    .pass());
         } catch (ProblemException e) {
             throw new ProblemException(
                     new Problem.Failed("log_unavailable", summary + " " + e.problem().message()));
@@ -218,8 +224,12 @@ public final class InstanceConsoleEndpoints {
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));
         }
-        var _ = executor.execute(call, new RecordInstanceExec(call.variable("instance"), command.getFirst()));
-        NodeRequestBroker.ActiveRequest request = ask(call, Errand.newBuilder().setRunCommand(what));
+        var _ =
+                executor.execute(
+                        call,
+                        new RecordInstanceExec(call.variable("instance"), command.getFirst()));
+        NodeRequestBroker.ActiveRequest request =
+                ask(call, Errand.newBuilder().setRunCommand(what));
         String id = ids.id();
         running.put(id, new Running(call.caller().actor().name(), request));
         return ApiResponse.stream(

@@ -1,27 +1,27 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.command.Command;
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.WorkerInventory;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.KeypairSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
-import dev.covey.model.ResourceSpec;
 import dev.covey.model.PrivateSubnet;
+import dev.covey.model.ResourceSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
@@ -116,7 +116,8 @@ public final class InstanceDependencyEndpoints {
                         RequestMethod.DELETE,
                         one,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a %s that no instance uses.".formatted(word)),
+                        EndpointDoc.noContent(
+                                TAG, "Deletes a %s that no instance uses.".formatted(word)),
                         call ->
                                 executor.finish(
                                         call,
@@ -133,7 +134,10 @@ public final class InstanceDependencyEndpoints {
     private ApiResponse room(ApiCall call) {
         Resources resources = executor.reading(call).resources();
         FlavorSpec flavor = resources.find(Type.FLAVOR, call.variable("flavor")).spec();
-        int room = new WorkerInventory(resources, _ -> false).scheduler().countFitting(ResourceRequirements.of(flavor), MAX_ROOM);
+        int room =
+                new WorkerInventory(resources, _ -> false)
+                        .scheduler()
+                        .countFitting(ResourceRequirements.of(flavor), MAX_ROOM);
         return ApiResponse.json(new RoomView(room));
     }
 

@@ -1,21 +1,21 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ResourceList;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;

@@ -32,7 +32,8 @@ record InstanceRescheduler(
         SpreadPlacer placer) {
 
     /** Returns the instance's new status. */
-    InstanceStatus computeStatus(Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
+    InstanceStatus computeStatus(
+            Resource<ContainerSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
         if (silence.isLeaseRevoked(node)) {
@@ -88,10 +89,13 @@ record InstanceRescheduler(
         if (!failures.shouldMove(instance.id(), node, true)) {
             return Optional.empty();
         }
-        ResourceRequirements requirements = workers.need(instance.spec()).failedOn(failures.of(instance.id()));
+        ResourceRequirements requirements =
+                workers.need(instance.spec()).failedOn(failures.of(instance.id()));
         String why = "Its worker could not start it. " + reported(instance.id(), before).why();
         return placer.place(instance.spec(), requirements)
-                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), why, node));
+                .map(
+                        candidateNode ->
+                                new InstanceStatus(State.PENDING, candidateNode.id(), why, node));
     }
 
     private boolean neverStarted(String instance, String node) {
@@ -133,14 +137,20 @@ record InstanceRescheduler(
                                         ? new InstanceStatus(
                                                 State.MOVING, before.node(), why, before.before())
                                         : new InstanceStatus(
-                                                State.PENDING, candidateNode.id(), why, before.node()));
+                                                State.PENDING,
+                                                candidateNode.id(),
+                                                why,
+                                                before.node()));
     }
 
     /** Returns the reason to move the instance; empty if it can stay. */
     private String whyNotHere(
-            Resource<ContainerSpec, InstanceStatus> instance, String node, ResourceRequirements requirements) {
+            Resource<ContainerSpec, InstanceStatus> instance,
+            String node,
+            ResourceRequirements requirements) {
         boolean emptied =
-                resources.get(Type.NODE, node)
+                resources
+                        .get(Type.NODE, node)
                         .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
                         .isPresent();
         if (emptied) {
@@ -157,7 +167,8 @@ record InstanceRescheduler(
     }
 
     private boolean isReady(String node) {
-        return resources.get(Type.NODE, node)
+        return resources
+                .get(Type.NODE, node)
                 .flatMap(Resource::status)
                 .filter(status -> status.state() == NodeStatus.State.READY)
                 .isPresent();
@@ -166,7 +177,10 @@ record InstanceRescheduler(
     private InstanceStatus reschedule(ContainerSpec instance, InstanceStatus before) {
         ResourceRequirements requirements = workers.need(instance);
         return placer.place(instance, requirements)
-                .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), "", before.node()))
+                .map(
+                        candidateNode ->
+                                new InstanceStatus(
+                                        State.PENDING, candidateNode.id(), "", before.node()))
                 .orElseGet(
                         () ->
                                 unreachable(

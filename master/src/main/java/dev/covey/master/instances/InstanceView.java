@@ -1,9 +1,9 @@
 package dev.covey.master.instances;
 
-import dev.covey.master.platform.api.ResourceHeader;
-import dev.covey.master.platform.api.ViewContext;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
@@ -37,7 +37,8 @@ public record InstanceView(
         NamedStatus status) {
     /** Builds the view of a stored resource. */
     public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
-        var placement = spec.container().map(ContainerSpec::wish).orElse(InstanceSpec.Placement.NONE);
+        var placement =
+                spec.container().map(ContainerSpec::wish).orElse(InstanceSpec.Placement.NONE);
         InstanceStatus status =
                 resource.status()
                         .map(InstanceStatus.class::cast)

@@ -2,13 +2,13 @@ package dev.covey.master.instances;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.membership.ObservedNode;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.instances.scheduler.ResourceRequirements;
 import dev.covey.master.instances.scheduler.SpreadPlacer;
 import dev.covey.master.instances.scheduler.WorkerInventory;
+import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.EventSpec;
@@ -21,10 +21,10 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -151,17 +151,22 @@ public final class InstancesController implements Controller {
                 emitEvents(context, builder, instance, status);
             }
             if (changed == MAX_AT_ONCE) {
-                return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
+                return ReconcilePlan.of(builder, "some instances")
+                        .withRequeueAfter(Duration.ofMillis(1));
             }
         }
         tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return lookingAgain(
-                ReconcilePlan.of(builder, changed + " instances"), !moving.isEmpty(), watched, silence);
+                ReconcilePlan.of(builder, changed + " instances"),
+                !moving.isEmpty(),
+                watched,
+                silence);
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
-    private ReconcilePlan lookingAgain(ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
+    private ReconcilePlan lookingAgain(
+            ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
         if (moving) {
             return plan.withRequeueAfter(MOVING);
         }
@@ -190,11 +195,14 @@ public final class InstancesController implements Controller {
                 : place(instance, workers.need(instance), placer);
     }
 
-    private static InstanceStatus place(InstanceSpec instance, ResourceRequirements requirements, SpreadPlacer placer) {
+    private static InstanceStatus place(
+            InstanceSpec instance, ResourceRequirements requirements, SpreadPlacer placer) {
         return placer.place(instance, requirements)
                 .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), ""))
                 .orElseGet(
-                        () -> new InstanceStatus(State.PENDING, "", placer.scheduler().why(requirements)));
+                        () ->
+                                new InstanceStatus(
+                                        State.PENDING, "", placer.scheduler().why(requirements)));
     }
 
     private static void emitEvents(

@@ -1,9 +1,9 @@
 package dev.covey.master.instances;
 
+import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;

@@ -6,22 +6,22 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
@@ -82,7 +82,9 @@ public final class NetworkController implements Controller {
         resources.list(Type.SEGMENT).stream()
                 .filter(s -> s.spec().network().equals(key))
                 .forEach(s -> present.put(s.spec().node(), s));
-        resources.get(Type.NETWORK, key).ifPresent(n -> settle(n, resources, present, context, builder));
+        resources
+                .get(Type.NETWORK, key)
+                .ifPresent(n -> settle(n, resources, present, context, builder));
         present.values().forEach(builder::delete);
         return ReconcilePlan.of(builder, "network membership changed");
     }
@@ -151,7 +153,11 @@ public final class NetworkController implements Controller {
                 .capacity()
                 .map(ObservedNode.Capacity::tunnelKey)
                 .filter(key -> !key.isEmpty())
-                .flatMap(key -> resources.get(Type.NODE, node).map(n -> peer(n.spec(), key, addresses)));
+                .flatMap(
+                        key ->
+                                resources
+                                        .get(Type.NODE, node)
+                                        .map(n -> peer(n.spec(), key, addresses)));
     }
 
     private static Peer peer(NodeSpec node, String key, Set<String> addresses) {

@@ -1,8 +1,8 @@
 package dev.covey.master.instances;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;

@@ -48,7 +48,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
      *
      * @param first the node's first reply
      */
-    public record ActiveRequest(Said first, BlockingBidiStream<Said, Told> stream) implements AutoCloseable {
+    public record ActiveRequest(Said first, BlockingBidiStream<Said, Told> stream)
+            implements AutoCloseable {
         @Override
         public void close() {
             stream.close();
@@ -60,7 +61,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
      *
      * @param session sends a request over a node's session, if it has one
      */
-    public NodeRequestBroker(BiConsumer<String, Errand> session, TaskRunner tasks, IdGenerator ids) {
+    public NodeRequestBroker(
+            BiConsumer<String, Errand> session, TaskRunner tasks, IdGenerator ids) {
         this.session = session;
         this.tasks = tasks;
         this.ids = ids;
@@ -115,7 +117,11 @@ public final class NodeRequestBroker implements NodeReplyListener {
             boolean taken =
                     first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
                             .filter(one -> one.node().equals(node))
-                            .filter(one -> one.begun().complete(new ActiveRequest(first.get(), stream)))
+                            .filter(
+                                    one ->
+                                            one.begun()
+                                                    .complete(
+                                                            new ActiveRequest(first.get(), stream)))
                             .isPresent();
             if (!taken) {
                 stream.close();

@@ -1,8 +1,8 @@
 package dev.covey.master.instances;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -50,7 +50,11 @@ public record RecordInstanceExec(String instance, String program) implements Com
                         "%s runs %s in instance '%s'."
                                 .formatted(context.actor().name(), program, in.name()));
         return CommandPlan.of(
-                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
+                context.newTransaction()
+                        .event(
+                                TimeOrderedIds.id(context.now(), context.ids()),
+                                context.now(),
+                                event),
                 in.key(),
                 "name %s, program %s".formatted(in.name(), program));
     }

@@ -29,11 +29,16 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
         return resources.list(Type.LOAD_BALANCER).stream()
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
                 .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer.id()).stream())
-                .filter(report -> report.state().equals("active") && !silence.isLeaseRevoked(report.node()))
+                .filter(
+                        report ->
+                                report.state().equals("active")
+                                        && !silence.isLeaseRevoked(report.node()))
                 .anyMatch(report -> report.members().get(instance) == ObservedBalancer.Health.UP);
     }
 
     private boolean isHeard(String instance) {
-        return ElasticWorkerSetup.node(resources, instance).filter(node -> !silence.isLeaseRevoked(node.id())).isPresent();
+        return ElasticWorkerSetup.node(resources, instance)
+                .filter(node -> !silence.isLeaseRevoked(node.id()))
+                .isPresent();
     }
 }

@@ -54,7 +54,8 @@ record WorkerSilenceTracker(NodeLiveness liveness, long now) {
         if (isLeaseExpired(node)) {
             return AGAIN;
         }
-        Duration next = isLeaseRevoked(node) ? SingletonTimeouts.RESCHEDULED : SingletonTimeouts.WITHDRAWN;
+        Duration next =
+                isLeaseRevoked(node) ? SingletonTimeouts.RESCHEDULED : SingletonTimeouts.WITHDRAWN;
         return next.minus(silent).plus(SOON);
     }
 }

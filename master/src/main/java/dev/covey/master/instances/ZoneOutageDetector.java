@@ -46,7 +46,11 @@ final class ZoneOutageDetector {
      * @param cutOff workers that fell silent as a group, with their last heartbeat before that;
      *     kept between passes and updated here
      */
-    ZoneOutageDetector(Resources resources, WorkerSilenceTracker silence, Instant time, Map<String, Long> cutOff) {
+    ZoneOutageDetector(
+            Resources resources,
+            WorkerSilenceTracker silence,
+            Instant time,
+            Map<String, Long> cutOff) {
         this.silence = silence;
         this.time = time;
         List<Resource<NodeSpec, NodeStatus>> workers =

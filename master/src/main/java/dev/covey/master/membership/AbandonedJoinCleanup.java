@@ -8,8 +8,8 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,8 @@ final class AbandonedJoinCleanup {
      *
      * @param silence nanoseconds, counted from the start of the leader term at the earliest
      */
-    static boolean isDue(Resource<NodeSpec, NodeStatus> node, long silence, ReconcileContext context) {
+    static boolean isDue(
+            Resource<NodeSpec, NodeStatus> node, long silence, ReconcileContext context) {
         return silence >= WITHIN.toNanos()
                 && node.status()
                         .filter(s -> s.state() == NodeStatus.State.JOINING)
@@ -49,7 +50,8 @@ final class AbandonedJoinCleanup {
                         .toList();
         inbounds.stream().limit(MAX_INBOUNDS).forEach(builder::delete);
         if (inbounds.size() > MAX_INBOUNDS) {
-            return ReconcilePlan.of(builder, node.name() + " never connected").withRequeueAfter(Duration.ZERO);
+            return ReconcilePlan.of(builder, node.name() + " never connected")
+                    .withRequeueAfter(Duration.ZERO);
         }
         builder.delete(node);
         context.resources().list(Type.JOIN_STRING).stream()

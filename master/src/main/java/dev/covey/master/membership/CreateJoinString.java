@@ -1,15 +1,15 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeRole;
+import dev.covey.model.ResourceMeta;
 import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.join.JoinSecret;
 import java.time.Duration;
@@ -24,7 +24,11 @@ import java.util.Set;
  * @param admission whether an administrator must approve each machine
  */
 public record CreateJoinString(
-        Set<NodeRole> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)
+        Set<NodeRole> roles,
+        Duration life,
+        int uses,
+        String cidr,
+        JoinStringSpec.Admission admission)
         implements Command {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);

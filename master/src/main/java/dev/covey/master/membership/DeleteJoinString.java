@@ -1,8 +1,8 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
@@ -30,6 +30,7 @@ public record DeleteJoinString(String joinString) implements Command {
     public CommandPlan plan(CommandContext context) {
         Resource<JoinStringSpec, JoinStringStatus> old =
                 context.resources().find(Type.JOIN_STRING, joinString);
-        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(
+                context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

@@ -68,7 +68,8 @@ public final class DeletionPlanner {
     }
 
     private String oneLess(Resource<NodeSpec, NodeStatus> node) {
-        VoterRemovalCheck.ToleranceChange change = new VoterRemovalCheck(live.quorum().view(), resources).of(node);
+        VoterRemovalCheck.ToleranceChange change =
+                new VoterRemovalCheck(live.quorum().view(), resources).of(node);
         return "The cluster has one %s less; it may lose %d more instead of %d."
                 .formatted(VoterRemovalCheck.word(node.spec()), change.after(), change.before());
     }

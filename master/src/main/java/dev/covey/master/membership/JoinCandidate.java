@@ -1,9 +1,9 @@
 package dev.covey.master.membership;
 
 import dev.covey.model.NodeLink;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
 import java.util.List;
 import java.util.Set;
 

@@ -32,7 +32,8 @@ public final class JoinCommandFormatter {
      * @param serverPin base64 SHA-256 of the public key of this master's HTTPS port
      * @param self this master's node id
      */
-    public JoinCommandFormatter(Supplier<TrustBundle> authorities, Supplier<String> serverPin, String self) {
+    public JoinCommandFormatter(
+            Supplier<TrustBundle> authorities, Supplier<String> serverPin, String self) {
         this.authorities = authorities;
         this.serverPin = serverPin;
         this.self = self;

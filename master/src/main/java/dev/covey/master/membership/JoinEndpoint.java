@@ -1,26 +1,26 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.membership.connectivity.DialBackTarget;
 import dev.covey.master.membership.connectivity.DialBackProber;
 import dev.covey.master.membership.connectivity.DialBackResult;
+import dev.covey.master.membership.connectivity.DialBackTarget;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.command.CommandResult;
-import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -48,7 +48,11 @@ public final class JoinEndpoint {
 
     /** Creates the endpoints. */
     public JoinEndpoint(
-            CommandExecutor executor, NodeCredentialIssuer issuer, DialBackProber dialBack, InstantSource time, IdGenerator ids) {
+            CommandExecutor executor,
+            NodeCredentialIssuer issuer,
+            DialBackProber dialBack,
+            InstantSource time,
+            IdGenerator ids) {
         this.executor = executor;
         this.issuer = issuer;
         this.dialBack = dialBack;
@@ -153,7 +157,8 @@ public final class JoinEndpoint {
                             return true;
                         });
         JoinCandidate candidate = wish.join().joiner();
-        List<DialBackTarget> aims = DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
+        List<DialBackTarget> aims =
+                DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
         List<DialResult> results = new ArrayList<>();
         for (var found :
                 dialBack.dial(wish.join().secretId(), wish.join().attempt().from(), aims, proof)) {

@@ -1,23 +1,23 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.join.JoinAttempt;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,8 @@ import java.util.Optional;
  *
  * @param secretId id of the join string
  */
-public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joiner) implements Command {
+public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joiner)
+        implements Command {
 
     /** The message for a machine that awaits approval. */
     public static final String AWAITED =
@@ -90,8 +91,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
     public ApprovalState waiting(CommandContext context) {
         ValidatedJoinString string = invitation(context);
         return new ApprovalState(
-                string.mustWait(joiner, context.now()),
-                string.request(joiner, context.now()));
+                string.mustWait(joiner, context.now()), string.request(joiner, context.now()));
     }
 
     /** The approval state of a joining machine. */
@@ -123,10 +123,12 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
                 "name " + meta.name() + ", join string " + string.string().name());
     }
 
-    private ResourceMeta node(CommandContext context, ValidatedJoinString string, TransactionBuilder builder) {
+    private ResourceMeta node(
+            CommandContext context, ValidatedJoinString string, TransactionBuilder builder) {
         Optional<Resource<NodeSpec, NodeStatus>> earlier = string.earlier();
         if (earlier.isEmpty()) {
-            ResourceMeta meta = ResourceMeta.first(joiner.id(), freeName(context.resources()), context.now());
+            ResourceMeta meta =
+                    ResourceMeta.first(joiner.id(), freeName(context.resources()), context.now());
             builder.create(meta, joiner.spec());
             return meta;
         }

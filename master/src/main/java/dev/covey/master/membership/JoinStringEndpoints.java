@@ -1,19 +1,19 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.command.CommandResult;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.JoinStringSpec.Admission;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -34,7 +34,8 @@ public final class JoinStringEndpoints {
     private final JoinCommandFormatter formatter;
 
     /** Creates the endpoints. */
-    public JoinStringEndpoints(CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
+    public JoinStringEndpoints(
+            CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
         this.executor = executor;
         this.lists = lists;
         this.formatter = formatter;

@@ -1,12 +1,12 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.ResourceHeader;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
-import dev.covey.model.Resource;
 import dev.covey.model.NodeRole;
+import dev.covey.model.Resource;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,10 @@ public record JoinStringView(
                 resource.status().map(JoinStringStatus.class::cast).orElse(JoinStringStatus.NONE);
         var requests =
                 status.requests().stream()
-                        .map(each -> new JoinRequestView(each, X509Fingerprint.brief(each.keyPin())))
+                        .map(
+                                each ->
+                                        new JoinRequestView(
+                                                each, X509Fingerprint.brief(each.keyPin())))
                         .toList();
         return new JoinStringView(
                 ResourceHeader.of(resource),

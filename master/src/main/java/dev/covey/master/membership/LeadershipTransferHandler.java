@@ -1,11 +1,11 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
@@ -35,7 +35,8 @@ public final class LeadershipTransferHandler {
     private final IdGenerator ids;
 
     /** Creates the handler. */
-    public LeadershipTransferHandler(CommandExecutor executor, QuorumMembership quorum, StoreSealer seals, IdGenerator ids) {
+    public LeadershipTransferHandler(
+            CommandExecutor executor, QuorumMembership quorum, StoreSealer seals, IdGenerator ids) {
         this.executor = executor;
         this.quorum = quorum;
         this.seals = seals;

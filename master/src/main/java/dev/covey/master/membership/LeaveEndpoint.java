@@ -1,18 +1,18 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.AccessRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -61,7 +61,8 @@ public final class LeaveEndpoint {
                         .orElseThrow(LeaveEndpoint::stranger);
         transfer.checkRemovable(node.id(), call.request().target().flag("force"));
         CommandActor actor = new CommandActor("node:" + node.name(), AccessRole.ADMIN);
-        CommandResult result = executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
+        CommandResult result =
+                executor.execute(call, actor, new DeleteNode(node.id(), OptionalLong.empty()));
         return CommandExecutor.withWriteHeaders(ApiResponse.empty(), call, result);
     }
 

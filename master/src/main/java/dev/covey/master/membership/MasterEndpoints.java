@@ -1,25 +1,25 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.OmittedIfEmpty;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.FaultTolerance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

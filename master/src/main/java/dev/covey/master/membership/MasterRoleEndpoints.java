@@ -1,15 +1,15 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;

@@ -1,12 +1,12 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeSpec.Availability;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;

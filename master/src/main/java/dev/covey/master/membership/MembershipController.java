@@ -14,8 +14,8 @@ import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -105,7 +105,9 @@ public final class MembershipController implements Controller {
         emitEvents(context, builder, node.get(), status);
         long left = Math.max(0, MAX_SILENCE.toNanos() - silence);
         Duration look = now == State.READY ? Duration.ofNanos(left) : MAX_SILENCE;
-        return ReconcilePlan.of(builder, node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
+        return ReconcilePlan.of(
+                        builder,
+                        node.get().name() + " is " + EnumNames.of(now) + because(status.why()))
                 .withRequeueAfter(look.compareTo(CLOCK_LOOK) < 0 ? look.plusMillis(1) : CLOCK_LOOK);
     }
 
@@ -126,7 +128,8 @@ public final class MembershipController implements Controller {
         return was == State.READY && late ? State.LOST : was;
     }
 
-    private NodeStatus status(Resource<NodeSpec, NodeStatus> node, State now, ReconcileContext context) {
+    private NodeStatus status(
+            Resource<NodeSpec, NodeStatus> node, State now, ReconcileContext context) {
         Optional<NodeStatus> before = node.status();
         boolean same = before.filter(s -> s.state() == now).isPresent();
         Instant since = same ? before.get().since() : context.time();
@@ -194,7 +197,10 @@ public final class MembershipController implements Controller {
     }
 
     private static void emitEvents(
-            ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
+            ReconcileContext context,
+            TransactionBuilder builder,
+            Resource<NodeSpec, NodeStatus> node,
+            NodeStatus now) {
         Optional<NodeStatus> before = node.status();
         boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
         String subject = node.key().toString();

@@ -55,7 +55,8 @@ public final class NodeCredentialIssuer {
             Resources resources, Resource<NodeSpec, NodeStatus> node, SigningRequest signing) {
         var cluster = resources.needOwnCluster();
         CertificateTemplate order =
-                CertificateTemplate.node(cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
+                CertificateTemplate.node(
+                        cluster.id(), node.id(), signing.key(), Set.of(), Set.of());
         List<X509Certificate> chain =
                 keys.get().authority().issue(order, time.instant(), ids::secret);
         return new JoinedView(

@@ -1,25 +1,25 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.operations.OperationView;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,11 @@ public final class NodeEndpoints {
     private final LeadershipTransferHandler transfer;
 
     /** Creates the endpoints. */
-    public NodeEndpoints(CommandExecutor executor, ListHandler lists, SshConnectHandler handler, LeadershipTransferHandler transfer) {
+    public NodeEndpoints(
+            CommandExecutor executor,
+            ListHandler lists,
+            SshConnectHandler handler,
+            LeadershipTransferHandler transfer) {
         this.executor = executor;
         this.lists = lists;
         this.handler = handler;
@@ -74,7 +78,8 @@ public final class NodeEndpoints {
                         RequestMethod.PATCH,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.takes(TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
+                        EndpointDoc.takes(
+                                TAG, "Updates a node.", UpdateNodeRequest.class, NodeView.class),
                         this::change),
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
@@ -164,7 +169,8 @@ public final class NodeEndpoints {
     }
 
     private static String way(String name, Set<NodeRole> from, Set<NodeRole> to) {
-        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
+        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER))
+                && !from.contains(NodeRole.WITNESS)) {
             return " Use 'covey master add %s'.".formatted(name);
         }
         if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {

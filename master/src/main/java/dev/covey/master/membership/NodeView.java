@@ -1,16 +1,16 @@
 package dev.covey.master.membership;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.runtime.quorum.QuorumMember;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,11 @@ public record NodeView(
                 spec.keyPin(),
                 resource.status().map(NodeStatus.class::cast).orElse(joining),
                 context.quorum().leader().filter(resource.id()::equals).isPresent(),
-                context.quorum().view().member(resource.id()).filter(QuorumMember::votes).isPresent(),
+                context.quorum()
+                        .view()
+                        .member(resource.id())
+                        .filter(QuorumMember::votes)
+                        .isPresent(),
                 context.metrics().latest(resource.id()),
                 UsageMark.of(context.resources().view(), resource.id()).bytes());
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.CommandActor;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.AccessRole;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -48,7 +48,9 @@ record ParsedJoinRequest(
         FieldChecks.text("version", version, 0, 64);
         JoinAttempt attempt =
                 new JoinAttempt(
-                        secret, ForwardedHeaders.origin(call.request(), resources), candidate.roles());
+                        secret,
+                        ForwardedHeaders.origin(call.request(), resources),
+                        candidate.roles());
         return new ParsedJoinRequest(
                 signing,
                 new CommandActor("join:" + secretId, AccessRole.ADMIN),
@@ -63,7 +65,8 @@ record ParsedJoinRequest(
         return new RequestJoinApproval(join.secretId(), join.attempt(), join.joiner());
     }
 
-    private static JoinCandidate joiner(JoinClusterRequest body, SigningRequest signing, IdGenerator ids) {
+    private static JoinCandidate joiner(
+            JoinClusterRequest body, SigningRequest signing, IdGenerator ids) {
         List<String> roles = body.roles();
 
         JoinCandidate candidate =

@@ -1,8 +1,8 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -35,7 +35,11 @@ public record RecordLeadershipTransfer(String node) implements Command {
                         to.key().toString(),
                         "Node '" + to.name() + "' is becoming the active master.");
         return CommandPlan.of(
-                context.newTransaction().event(TimeOrderedIds.id(context.now(), context.ids()), context.now(), event),
+                context.newTransaction()
+                        .event(
+                                TimeOrderedIds.id(context.now(), context.ids()),
+                                context.now(),
+                                event),
                 to.key(),
                 "name " + to.name());
     }

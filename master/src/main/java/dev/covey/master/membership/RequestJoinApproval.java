@@ -1,9 +1,9 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.EventSpec;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
@@ -11,8 +11,8 @@ import dev.covey.model.Kind;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  *
  * @param secretId id of the join string
  */
-public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCandidate joiner) implements Command {
+public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCandidate joiner)
+        implements Command {
 
     @Override
     public Kind kind() {
@@ -95,7 +96,10 @@ public record RequestJoinApproval(String secretId, JoinAttempt attempt, JoinCand
 
     private String sentence() {
         String roles =
-                joiner.roles().stream().sorted().map(EnumNames::of).collect(Collectors.joining(","));
+                joiner.roles().stream()
+                        .sorted()
+                        .map(EnumNames::of)
+                        .collect(Collectors.joining(","));
         return "A machine at %s asks to join as %s%s; its key is %s. Approve or reject it."
                 .formatted(
                         from(),

@@ -1,16 +1,16 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.http.ProblemResponses;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
@@ -30,7 +30,8 @@ public final class SshConnectHandler {
     private final IdGenerator ids;
 
     /** Starts operations that this provisioner carries out. */
-    public SshConnectHandler(CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
+    public SshConnectHandler(
+            CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
         this.executor = executor;
         this.provisioner = provisioner;
         this.ids = ids;

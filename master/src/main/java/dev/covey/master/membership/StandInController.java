@@ -3,12 +3,12 @@ package dev.covey.master.membership;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
+import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -63,7 +63,9 @@ public final class StandInController implements Controller {
         if (vacancy.isPresent()) {
             return fill(vacancy.get(), context);
         }
-        return MasterVacancy.hasLostMaster(context.resources()) ? ReconcilePlan.later(OFTEN) : ReconcilePlan.NOTHING;
+        return MasterVacancy.hasLostMaster(context.resources())
+                ? ReconcilePlan.later(OFTEN)
+                : ReconcilePlan.NOTHING;
     }
 
     private static ReconcilePlan fill(MasterVacancy vacancy, ReconcileContext context) {
@@ -76,8 +78,7 @@ public final class StandInController implements Controller {
                         OperationSpec.MASTER_STAND_IN + "-" + id.substring(0, 8),
                         context.time());
         TransactionBuilder builder =
-                context
-                        .newTransaction()
+                context.newTransaction()
                         .create(
                                 meta,
                                 OperationSpec.of(

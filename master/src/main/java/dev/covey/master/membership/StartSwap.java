@@ -1,24 +1,24 @@
 package dev.covey.master.membership;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.RandomText;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -55,11 +55,13 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         Resource<NodeSpec, NodeStatus> old = resources.require(Type.NODE, from);
         check(to);
         ResourceMeta meta =
-                ResourceMeta.first(id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), context.now());
+                ResourceMeta.first(
+                        id, OperationSpec.MASTER_SWAP + "-" + id.substring(0, 8), context.now());
         Key key = new Key(Kind.OPERATION, id);
         String code = RandomText.of(context.ids()::secret, DIGITS, CODE_LENGTH);
         ConfirmationCode confirmation =
-                ConfirmationCode.of(seals.seal(key.specRow(), code), context.now().plus(CODE_LIVES));
+                ConfirmationCode.of(
+                        seals.seal(key.specRow(), code), context.now().plus(CODE_LIVES));
         OperationSpec spec =
                 new OperationSpec(
                         OperationSpec.MASTER_SWAP,

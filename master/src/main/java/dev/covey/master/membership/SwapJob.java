@@ -1,16 +1,16 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.AccessRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
@@ -81,7 +81,11 @@ public final class SwapJob implements OperationJob {
     /** Creates the job that replaces a lost master with a worker. */
     public static SwapJob standIn(Dependencies dependencies) {
         return new SwapJob(
-                dependencies, OperationSpec.MASTER_STAND_IN, SwapStage.JOIN, SwapStage.VOTE, SwapStage.REPLACE);
+                dependencies,
+                OperationSpec.MASTER_STAND_IN,
+                SwapStage.JOIN,
+                SwapStage.VOTE,
+                SwapStage.REPLACE);
     }
 
     @Override
@@ -164,7 +168,8 @@ public final class SwapJob implements OperationJob {
     private void follow(JobContext context) throws InterruptedException {
         begin(context, SwapStage.FOLLOW);
         long since = dependencies.clock().nanos();
-        while (missing(context) > 0 && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
+        while (missing(context) > 0
+                && dependencies.clock().since(since).compareTo(FOLLOWED_WITHIN) < 0) {
             context.step();
             dependencies.pause().accept(LOOK_AGAIN);
         }

@@ -27,11 +27,13 @@ record ValidatedJoinString(
         Optional<Resource<NodeSpec, NodeStatus>> earlier) {
 
     /** Validates the join string. A caller without its secret learns nothing else. */
-    static ValidatedJoinString of(CommandContext context, String secretId, JoinAttempt attempt, JoinCandidate candidate) {
+    static ValidatedJoinString of(
+            CommandContext context, String secretId, JoinAttempt attempt, JoinCandidate candidate) {
         Resources resources = context.resources();
         Resource<JoinStringSpec, JoinStringStatus> string =
                 resources.get(Type.JOIN_STRING, secretId).orElseThrow(JoinAttempt::unknown);
-        ValidatedJoinString joinString = new ValidatedJoinString(string, earlier(resources, candidate));
+        ValidatedJoinString joinString =
+                new ValidatedJoinString(string, earlier(resources, candidate));
         JoinStringStatus others =
                 joinString
                         .earlier

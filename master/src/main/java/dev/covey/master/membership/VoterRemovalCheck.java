@@ -5,9 +5,9 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.resource.Resources;
 
 /**
@@ -58,7 +58,10 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
                     ("Expected the same fault tolerance without %s '%s', but the cluster could lose"
                          + " %d more instead of %d. Add another master first, or use --force.")
                             .formatted(
-                                    word(node.spec()), node.name(), change.after(), change.before()));
+                                    word(node.spec()),
+                                    node.name(),
+                                    change.after(),
+                                    change.before()));
         }
     }
 

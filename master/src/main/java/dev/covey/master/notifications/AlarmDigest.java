@@ -23,7 +23,10 @@ final class AlarmDigest {
             List<Resource<EventSpec, NoStatus>> alarms,
             Resource<OwnClusterSpec, ClusterStatus> cluster) {
         String lines =
-                alarms.stream().limit(MAX_LINES).map(AlarmDigest::line).collect(Collectors.joining());
+                alarms.stream()
+                        .limit(MAX_LINES)
+                        .map(AlarmDigest::line)
+                        .collect(Collectors.joining());
         int more = alarms.size() - MAX_LINES;
         String rest = more > 0 ? "… and %d more; see 'covey events'.\n".formatted(more) : "";
         return new EmailMessage(

@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param restsUntil cluster time before which no other letter goes
  * @param failing whether the last letter could not be sent
  */
-record AlarmMailCursor(String mailed, String sending, String epoch, Instant restsUntil, boolean failing) {
+record AlarmMailCursor(
+        String mailed, String sending, String epoch, Instant restsUntil, boolean failing) {
 
     boolean isUnderWay() {
         return !sending.isEmpty();

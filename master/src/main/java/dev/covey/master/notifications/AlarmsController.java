@@ -11,14 +11,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,8 @@ public final class AlarmsController implements Controller {
         if (cluster.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "alarms are mailed no longer");
+                    : ReconcilePlan.of(
+                            context.newTransaction().delete(ROW), "alarms are mailed no longer");
         }
         return row.map(r -> Json.read(r.value(), AlarmMailCursor.class))
                 .map(cursor -> plan(cursor, cluster.get(), context))
@@ -100,7 +101,9 @@ public final class AlarmsController implements Controller {
     }
 
     private static ReconcilePlan plan(
-            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+            AlarmMailCursor cursor,
+            Resource<OwnClusterSpec, ClusterStatus> cluster,
+            ReconcileContext context) {
         if (cursor.isUnderWay()) {
             return goOn(cursor, cluster, context);
         }
@@ -126,11 +129,15 @@ public final class AlarmsController implements Controller {
     }
 
     private static ReconcilePlan goOn(
-            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+            AlarmMailCursor cursor,
+            Resource<OwnClusterSpec, ClusterStatus> cluster,
+            ReconcileContext context) {
         for (EffectUpdate update : context.news()) {
             if (update instanceof EffectUpdate.Done) {
                 return write(
-                        cursor.sent(context.time().plus(MIN_INTERVAL)), context, "alarms were mailed");
+                        cursor.sent(context.time().plus(MIN_INTERVAL)),
+                        context,
+                        "alarms were mailed");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
                 return failed(cursor, problem.message(), context);
@@ -147,22 +154,26 @@ public final class AlarmsController implements Controller {
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(AlarmMailCursor cursor, String why, ReconcileContext context) {
+    private static ReconcilePlan failed(
+            AlarmMailCursor cursor, String why, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         builder.put(ROW, Json.bytes(cursor.failed(context.time().plus(AGAIN_AFTER_FAILURE))));
         if (!cursor.failing()) {
             String text = "Alarms cannot be mailed. " + why;
             context.event(builder, new EventSpec(Severity.WARNING, "mail_failed", "", text));
         }
-        return ReconcilePlan.of(builder, "alarms could not be mailed").withRequeueAfter(AGAIN_AFTER_FAILURE);
+        return ReconcilePlan.of(builder, "alarms could not be mailed")
+                .withRequeueAfter(AGAIN_AFTER_FAILURE);
     }
 
-    private static ReconcilePlan write(AlarmMailCursor cursor, ReconcileContext context, String why) {
+    private static ReconcilePlan write(
+            AlarmMailCursor cursor, ReconcileContext context, String why) {
         return ReconcilePlan.of(context.newTransaction().put(ROW, Json.bytes(cursor)), why);
     }
 
     /** Returns unsent alarms, oldest first; while an email is in flight, only those in it. */
-    private static List<Resource<EventSpec, NoStatus>> alarms(AlarmMailCursor cursor, ReconcileContext context) {
+    private static List<Resource<EventSpec, NoStatus>> alarms(
+            AlarmMailCursor cursor, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         return context.untrackedView().list(EVENTS, cursor.mailed(), MAX_EVENTS).stream()
                 .filter(row -> !cursor.isUnderWay() || row.key().compareTo(cursor.sending()) <= 0)
@@ -172,7 +183,9 @@ public final class AlarmsController implements Controller {
     }
 
     private static MailEffect emailEffect(
-            AlarmMailCursor cursor, Resource<OwnClusterSpec, ClusterStatus> cluster, ReconcileContext context) {
+            AlarmMailCursor cursor,
+            Resource<OwnClusterSpec, ClusterStatus> cluster,
+            ReconcileContext context) {
         return new MailEffect(ROW, AlarmDigest.of(alarms(cursor, context), cluster));
     }
 }

@@ -1,16 +1,16 @@
 package dev.covey.master.notifications;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.MailSettings.Security;
@@ -37,7 +37,8 @@ public final class MailEndpoints {
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public MailEndpoints(CommandExecutor executor, StoreSealer seals, EmailSender sender, InstantSource time) {
+    public MailEndpoints(
+            CommandExecutor executor, StoreSealer seals, EmailSender sender, InstantSource time) {
         this.executor = executor;
         this.seals = seals;
         this.sender = sender;

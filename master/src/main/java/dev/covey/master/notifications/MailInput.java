@@ -42,7 +42,8 @@ public record MailInput(
      * be redirected to another server.
      */
     MailSettings after(Optional<MailSettings> before, Function<String, SealedSecret> seal) {
-        Optional<SealedSecret> kept = before.filter(this::isLoginOf).flatMap(MailSettings::password);
+        Optional<SealedSecret> kept =
+                before.filter(this::isLoginOf).flatMap(MailSettings::password);
         return new MailSettings(
                 server, usedPort(), security, user, password.map(seal).or(() -> kept), from, to);
     }

@@ -1,9 +1,9 @@
 package dev.covey.master.notifications;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Kind;
@@ -22,7 +22,8 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  * @param input absent for no mail
  */
-public record SetMail(String cluster, OptionalLong revision, Optional<MailInput> input, StoreSealer seals)
+public record SetMail(
+        String cluster, OptionalLong revision, Optional<MailInput> input, StoreSealer seals)
         implements Command {
 
     @Override

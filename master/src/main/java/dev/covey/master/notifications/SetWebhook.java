@@ -1,9 +1,9 @@
 package dev.covey.master.notifications;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec.Severity;
@@ -58,6 +58,7 @@ public record SetWebhook(
         if (!webhook.equals(old.spec().webhook())) {
             builder.update(old, old.spec().withWebhook(webhook));
         }
-        return CommandPlan.of(builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
+        return CommandPlan.of(
+                builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
     }
 }

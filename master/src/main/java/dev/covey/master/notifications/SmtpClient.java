@@ -123,7 +123,10 @@ final class SmtpClient {
         message.setSentDate(Date.from(emailMessage.at()));
         // RFC 3834: suppress automatic replies.
         message.setHeader("Auto-Submitted", "auto-generated");
-        String text = code.isEmpty() ? emailMessage.text() : emailMessage.text() + "\n\n    " + code + "\n";
+        String text =
+                code.isEmpty()
+                        ? emailMessage.text()
+                        : emailMessage.text() + "\n\n    " + code + "\n";
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         message.setDataHandler(
                 new DataHandler(new ByteArrayDataSource(content, "text/plain; charset=UTF-8")));

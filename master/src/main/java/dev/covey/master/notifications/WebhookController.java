@@ -10,14 +10,14 @@ import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,11 +73,14 @@ public final class WebhookController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<StoreRow> row = context.view().get(ROW);
         Optional<WebhookSettings> settings =
-                new Resources(context.untrackedView()).ownCluster().flatMap(c -> c.spec().webhook());
+                new Resources(context.untrackedView())
+                        .ownCluster()
+                        .flatMap(c -> c.spec().webhook());
         if (settings.isEmpty()) {
             return row.isEmpty()
                     ? ReconcilePlan.NOTHING
-                    : ReconcilePlan.of(context.newTransaction().delete(ROW), "the webhook is disabled");
+                    : ReconcilePlan.of(
+                            context.newTransaction().delete(ROW), "the webhook is disabled");
         }
         return row.map(r -> Json.read(r.value(), WebhookCursor.class))
                 .map(
@@ -95,7 +98,8 @@ public final class WebhookController implements Controller {
         return new WebhookCursor(newest, "", "", 0, context.time());
     }
 
-    private static ReconcilePlan next(WebhookCursor cursor, Severity least, ReconcileContext context) {
+    private static ReconcilePlan next(
+            WebhookCursor cursor, Severity least, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         Optional<Resource<EventSpec, NoStatus>> event =
                 context.untrackedView().list(EVENTS, cursor.told(), MAX_EVENTS).stream()
@@ -126,10 +130,12 @@ public final class WebhookController implements Controller {
             }
         }
         Optional<WebhookEffect> message =
-                context
-                        .untrackedView()
+                context.untrackedView()
                         .get(cursor.telling())
-                        .flatMap(row -> new Resources(context.untrackedView()).get(Type.EVENT, row.id()))
+                        .flatMap(
+                                row ->
+                                        new Resources(context.untrackedView())
+                                                .get(Type.EVENT, row.id()))
                         .map(event -> new WebhookEffect(ROW, WebhookMessage.of(event)));
         if (message.isEmpty()) {
             return passed(cursor, context, "an event was pruned before delivery");
@@ -144,13 +150,15 @@ public final class WebhookController implements Controller {
     }
 
     /** Advances the cursor and checks for more events immediately. */
-    private static ReconcilePlan passed(WebhookCursor cursor, ReconcileContext context, String why) {
+    private static ReconcilePlan passed(
+            WebhookCursor cursor, ReconcileContext context, String why) {
         return write(cursor.taken(context.time()), context, why)
                 .withRequeueAfter(Duration.ofMillis(1));
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private static ReconcilePlan failed(WebhookCursor cursor, String why, ReconcileContext context) {
+    private static ReconcilePlan failed(
+            WebhookCursor cursor, String why, ReconcileContext context) {
         WebhookCursor next = cursor.failed(context.time());
         TransactionBuilder builder = context.newTransaction();
         builder.put(ROW, Json.bytes(next));

@@ -1,15 +1,15 @@
 package dev.covey.master.notifications;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
@@ -37,7 +37,8 @@ public final class WebhookEndpoints {
     private final InstantSource time;
 
     /** Creates the endpoints. */
-    public WebhookEndpoints(CommandExecutor executor, StoreSealer seals, WebhookSender sender, InstantSource time) {
+    public WebhookEndpoints(
+            CommandExecutor executor, StoreSealer seals, WebhookSender sender, InstantSource time) {
         this.executor = executor;
         this.seals = seals;
         this.sender = sender;
@@ -63,7 +64,9 @@ public final class WebhookEndpoints {
                         WEBHOOK,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Removes the webhook."),
-                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM))),
+                        call ->
+                                executor.finish(
+                                        call, change(call, Optional.empty(), Severity.ALARM))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         WEBHOOK + ":test",

@@ -3,8 +3,8 @@ package dev.covey.master.notifications;
 import dev.covey.model.EventSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import java.time.Instant;
 import tools.jackson.databind.node.ObjectNode;
 

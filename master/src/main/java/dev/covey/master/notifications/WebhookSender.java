@@ -53,7 +53,8 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     public String send(Resource<OwnClusterSpec, ClusterStatus> cluster, WebhookMessage message)
             throws InterruptedException {
         WebhookSettings settings = cluster.spec().webhook().orElseThrow(WebhookSender::notSetUp);
-        WebhookTarget target = WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
+        WebhookTarget target =
+                WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
         byte[] body = message.body(cluster.name());
         long seconds = time.instant().getEpochSecond();
         HttpRequest request =

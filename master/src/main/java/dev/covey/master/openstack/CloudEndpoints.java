@@ -1,19 +1,19 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.FieldChecks;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.CloudSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -40,7 +40,12 @@ public final class CloudEndpoints {
     private final IdGenerator ids;
 
     /** Creates the endpoints. */
-    public CloudEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+    public CloudEndpoints(
+            CommandExecutor executor,
+            ListHandler lists,
+            StoreSealer seals,
+            StackEffectHandler keeper,
+            IdGenerator ids) {
         this.executor = executor;
         this.lists = lists;
         this.seals = seals;
@@ -124,7 +129,8 @@ public final class CloudEndpoints {
                         body.network(),
                         body.publicNetwork().orElse(""),
                         body.dnsZone().orElse(""));
-        CloudResourceValidator validator = new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
+        CloudResourceValidator validator =
+                new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
         validator.check("network", cloud.network());
         validator.check("publicNetwork", cloud.publicNetwork());
         return executor.create(call, new CreateCloud(id, name, cloud));

@@ -30,7 +30,9 @@ public record CloudResourceValidator(ProjectInventory offer) {
                         || items.stream()
                                 .anyMatch(i -> i.name().equals(wanted) || i.id().equals(wanted));
         String names =
-                String.join(", ", items.stream().map(ProjectInventory.Item::name).limit(MAX_NAMED).toList());
+                String.join(
+                        ", ",
+                        items.stream().map(ProjectInventory.Item::name).limit(MAX_NAMED).toList());
         FieldChecks.that(there, field, "one that exists in the cloud, such as " + names, wanted);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.platform.api.ResourceHeader;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.Resource;
 

@@ -1,11 +1,11 @@
 package dev.covey.master.openstack;
 
+import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.master.instances.DeleteUnused;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;

@@ -73,7 +73,8 @@ record GnocchiClient(OpenStackSession cloud) {
                         + OpenStackSession.encoded(server)
                         + "/metric/cpu/measures?aggregation=mean&start="
                         + start.getEpochSecond();
-        OpenStackResponse response = cloud.ask(OpenStackService.GNOCCHI, "GET", path, Optional.empty());
+        OpenStackResponse response =
+                cloud.ask(OpenStackService.GNOCCHI, "GET", path, Optional.empty());
         if (response.isMissing()) {
             return List.of();
         }
@@ -92,7 +93,8 @@ record GnocchiClient(OpenStackSession cloud) {
                                             row.path(2).asDouble(Double.NaN)))
                     .toList();
         } catch (DateTimeParseException e) {
-            throw OpenStackProblems.unexpectedResponse(response.who(), "a measure has no valid time");
+            throw OpenStackProblems.unexpectedResponse(
+                    response.who(), "a measure has no valid time");
         }
     }
 }

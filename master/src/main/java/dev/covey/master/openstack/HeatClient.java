@@ -82,7 +82,10 @@ record HeatClient(OpenStackSession cloud) {
 
     /** Finds a stack by name, ignoring deleted ones that Heat still lists. */
     Optional<Stack> find(String name) {
-        return cloud.get(OpenStackService.HEAT, "/stacks?name=" + OpenStackSession.encoded(name), "stacks")
+        return cloud.get(
+                        OpenStackService.HEAT,
+                        "/stacks?name=" + OpenStackSession.encoded(name),
+                        "stacks")
                 .valueStream()
                 .map(HeatClient::stack)
                 .filter(stack -> stack.name().equals(name))
@@ -104,7 +107,11 @@ record HeatClient(OpenStackSession cloud) {
     /** Lists a stack's resources; empty if it was just deleted. */
     List<StackResource> parts(Stack stack) {
         OpenStackResponse response =
-                cloud.ask(OpenStackService.HEAT, "GET", stack.path() + "/resources", Optional.empty());
+                cloud.ask(
+                        OpenStackService.HEAT,
+                        "GET",
+                        stack.path() + "/resources",
+                        Optional.empty());
         if (response.isMissing()) {
             return List.of();
         }
@@ -127,7 +134,8 @@ record HeatClient(OpenStackSession cloud) {
      *
      * @param subnets subnet ids by network
      */
-    record StackRequest(String name, String owner, HeatTemplate template, Map<String, String> subnets) {
+    record StackRequest(
+            String name, String owner, HeatTemplate template, Map<String, String> subnets) {
         private ObjectNode body() {
             ObjectNode body = Json.object();
             body.set("template", template.tree());

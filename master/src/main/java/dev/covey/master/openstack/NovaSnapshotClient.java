@@ -21,7 +21,10 @@ record NovaSnapshotClient(OpenStackSession cloud) {
         HeatClient heat = new HeatClient(cloud);
         return heat.find(stack).filter(found -> found.isOf(owner)).stream()
                 .flatMap(found -> heat.parts(found).stream())
-                .filter(resource -> resource.name().equals(HeatTemplate.SERVER + instance) && resource.exists())
+                .filter(
+                        resource ->
+                                resource.name().equals(HeatTemplate.SERVER + instance)
+                                        && resource.exists())
                 .max(Comparator.comparing(StackResource::created))
                 .map(StackResource::id);
     }
@@ -55,7 +58,8 @@ record NovaSnapshotClient(OpenStackSession cloud) {
         ObjectNode image = body.putObject("createImage").put("name", name);
         image.putObject("metadata").put(OPERATION, operation);
         String path = "/servers/" + OpenStackSession.encoded(server) + "/action";
-        OpenStackResponse response = cloud.ask(OpenStackService.NOVA, "POST", path, Optional.of(body));
+        OpenStackResponse response =
+                cloud.ask(OpenStackService.NOVA, "POST", path, Optional.of(body));
         if (!response.isSuccess()) {
             throw OpenStackProblems.refused(response.refusal());
         }

@@ -50,7 +50,10 @@ record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] bod
             throw OpenStackProblems.refused(refusal());
         }
         return read().filter(tree -> tree.hasNonNull(field))
-                .orElseThrow(() -> OpenStackProblems.unexpectedResponse(who, "there is no '%s' in it".formatted(field)));
+                .orElseThrow(
+                        () ->
+                                OpenStackProblems.unexpectedResponse(
+                                        who, "there is no '%s' in it".formatted(field)));
     }
 
     /** Returns an error message that names the service and quotes its reason. */

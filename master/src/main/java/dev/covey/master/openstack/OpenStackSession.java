@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends authenticated requests to the services of one OpenStack cloud. */
-record OpenStackSession(OpenStackHttpClient client, KeystoneClient keystone, CloudCredentials login) {
+record OpenStackSession(
+        OpenStackHttpClient client, KeystoneClient keystone, CloudCredentials login) {
 
     private static final int UNAUTHORIZED = 401;
     private static final int MAX_PAGES = 20;
@@ -58,7 +59,8 @@ record OpenStackSession(OpenStackHttpClient client, KeystoneClient keystone, Clo
     }
 
     /** Sends a request, retrying once with a new token after a 401. */
-    OpenStackResponse ask(OpenStackService service, String method, String path, Optional<ObjectNode> body) {
+    OpenStackResponse ask(
+            OpenStackService service, String method, String path, Optional<ObjectNode> body) {
         KeystoneClient.Token token = keystone.token(login);
         OpenStackResponse response = ask(token, service, method, path, body);
         if (response.status() != UNAUTHORIZED) {
@@ -89,7 +91,8 @@ record OpenStackSession(OpenStackHttpClient client, KeystoneClient keystone, Clo
             return client.send(
                     service + " at " + request.uri().getAuthority(), request, login.authorities());
         } catch (IllegalArgumentException e) {
-            throw OpenStackProblems.unexpectedResponse(service + " at " + base, "that is not an HTTP URL");
+            throw OpenStackProblems.unexpectedResponse(
+                    service + " at " + base, "that is not an HTTP URL");
         }
     }
 }

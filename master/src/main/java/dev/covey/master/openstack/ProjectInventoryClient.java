@@ -61,7 +61,8 @@ record ProjectInventoryClient(OpenStackSession cloud) {
     }
 
     private Stream<JsonNode> find(String path, String value, String field) {
-        return cloud.get(OpenStackService.NEUTRON, path + OpenStackSession.encoded(value), field).valueStream();
+        return cloud.get(OpenStackService.NEUTRON, path + OpenStackSession.encoded(value), field)
+                .valueStream();
     }
 
     private static String text(JsonNode tree, String field) {

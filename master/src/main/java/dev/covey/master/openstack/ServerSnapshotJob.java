@@ -1,10 +1,10 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.instances.StartSnapshot;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.instances.StartSnapshot;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
@@ -24,7 +24,8 @@ import java.util.function.Consumer;
  *
  * @param pause sleeps for the given duration
  */
-public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause) implements OperationJob {
+public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pause)
+        implements OperationJob {
 
     private static final String SAVE = "Save its disk in the cloud";
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -59,11 +60,14 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
         Resource<InstanceSpec, InstanceStatus> instance =
                 resources.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
         String cluster = instance.spec().owner().orElseThrow().cluster();
-        HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
-        NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
+        HeldStack stack =
+                HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
+        NovaSnapshotClient snapshots =
+                clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));
         if (snapshots.status(image, context.operation()).isEmpty()) {
             if (snapshots.isTaken(image, context.operation())) {
-                throw OpenStackProblems.refused("The cloud has an image '%s' already.".formatted(image));
+                throw OpenStackProblems.refused(
+                        "The cloud has an image '%s' already.".formatted(image));
             }
             String server =
                     snapshots
@@ -92,6 +96,7 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
     }
 
     private static RuntimeException early() {
-        return OpenStackProblems.refused("Its server does not exist yet. Try again when it is running.");
+        return OpenStackProblems.refused(
+                "Its server does not exist yet. Try again when it is running.");
     }
 }

@@ -7,20 +7,20 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Resource;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
@@ -49,7 +49,9 @@ public final class StackController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.rows(HeldStack.PREFIX), ControllerOutput.rows(ObservedStack.PREFIX));
+        return Set.of(
+                ControllerOutput.rows(HeldStack.PREFIX),
+                ControllerOutput.rows(ObservedStack.PREFIX));
     }
 
     @Override
@@ -124,7 +126,8 @@ public final class StackController implements Controller {
     }
 
     private static ReconcilePlan release(String cluster, ReconcileContext context) {
-        TransactionBuilder builder = expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
+        TransactionBuilder builder =
+                expecting(HeldStack.row(cluster), context).delete(HeldStack.row(cluster));
         if (context.untrackedView().get(ObservedStack.row(cluster)).isPresent()) {
             builder.delete(ObservedStack.row(cluster));
         }
@@ -139,7 +142,8 @@ public final class StackController implements Controller {
     }
 
     /** Records a cloud error and keeps the servers' last known state. */
-    private static ReconcilePlan recordFailure(String cluster, String code, String why, ReconcileContext context) {
+    private static ReconcilePlan recordFailure(
+            String cluster, String code, String why, ReconcileContext context) {
         if (code.equals(EffectScope.UNCONFIRMED)) {
             return ReconcilePlan.NOTHING;
         }

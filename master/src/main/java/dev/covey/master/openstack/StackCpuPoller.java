@@ -104,7 +104,11 @@ final class StackCpuPoller {
             return heat.find(stack).map(heat::parts).orElse(List.of()).stream()
                     .filter(HeatClient.StackResource::exists)
                     .sorted(Comparator.comparing(HeatClient.StackResource::created))
-                    .collect(Collectors.toMap(HeatClient.StackResource::name, HeatClient.StackResource::id, (_, newer) -> newer));
+                    .collect(
+                            Collectors.toMap(
+                                    HeatClient.StackResource::name,
+                                    HeatClient.StackResource::id,
+                                    (_, newer) -> newer));
         } catch (ProblemException e) {
             LOG.warn("cannot list the servers of stack {}: {}", stack, e.problem().message());
             return Map.of();
@@ -130,13 +134,19 @@ final class StackCpuPoller {
     private static int cores(OpenStackSession session, String id, PolledServer server) {
         if (server.cores == 0) {
             String flavor =
-                    session.get(OpenStackService.NOVA, "/servers/" + OpenStackSession.encoded(id), "server")
+                    session.get(
+                                    OpenStackService.NOVA,
+                                    "/servers/" + OpenStackSession.encoded(id),
+                                    "server")
                             .at("/flavor/id")
                             .stringValue("");
             server.cores =
                     Math.max(
                             1,
-                            session.get(OpenStackService.NOVA, "/flavors/" + OpenStackSession.encoded(flavor), "flavor")
+                            session.get(
+                                            OpenStackService.NOVA,
+                                            "/flavors/" + OpenStackSession.encoded(flavor),
+                                            "flavor")
                                     .path("vcpus")
                                     .asInt(1));
         }
@@ -144,7 +154,8 @@ final class StackCpuPoller {
     }
 
     /** Only a report that differs from the one before is known to be current. */
-    private Optional<Double> fromReporter(OpenStackSession session, String id, PolledServer server) {
+    private Optional<Double> fromReporter(
+            OpenStackSession session, String id, PolledServer server) {
         Optional<CpuReporter.CpuReport> before = server.lastReport;
         try {
             server.lastReport = CpuReporter.read(session, id);

@@ -1,8 +1,8 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.openstack.HeatClient.StackResource;
-import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.openstack.HeatClient.Stack;
+import dev.covey.master.openstack.HeatClient.StackResource;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,16 +30,24 @@ record StackDriftDetector(OpenStackSession cloud, Stack stack) {
 
     private boolean isLost(StackResource resource) {
         return switch (resource.name()) {
-            case LoadBalancerTemplate.BALANCER -> lacks(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/", resource);
-            case LoadBalancerTemplate.LISTENER -> lacks(OpenStackService.OCTAVIA, "/lbaas/listeners/", resource);
-            case LoadBalancerTemplate.POOL -> lacks(OpenStackService.OCTAVIA, "/lbaas/pools/", resource);
-            case LoadBalancerTemplate.PUBLIC_ADDRESS -> lacks(OpenStackService.NEUTRON, "/floatingips/", resource);
+            case LoadBalancerTemplate.BALANCER ->
+                    lacks(OpenStackService.OCTAVIA, "/lbaas/loadbalancers/", resource);
+            case LoadBalancerTemplate.LISTENER ->
+                    lacks(OpenStackService.OCTAVIA, "/lbaas/listeners/", resource);
+            case LoadBalancerTemplate.POOL ->
+                    lacks(OpenStackService.OCTAVIA, "/lbaas/pools/", resource);
+            case LoadBalancerTemplate.PUBLIC_ADDRESS ->
+                    lacks(OpenStackService.NEUTRON, "/floatingips/", resource);
             default -> false;
         };
     }
 
     private boolean lacks(OpenStackService service, String path, StackResource resource) {
-        return cloud.ask(service, "GET", path + OpenStackSession.encoded(resource.id()), Optional.empty())
+        return cloud.ask(
+                        service,
+                        "GET",
+                        path + OpenStackSession.encoded(resource.id()),
+                        Optional.empty())
                 .isMissing();
     }
 }

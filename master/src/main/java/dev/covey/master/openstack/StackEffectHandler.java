@@ -1,12 +1,12 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.master.openstack.DesiredStack.ListenerConfig;
-import dev.covey.master.openstack.DesiredStack.Server;
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.openstack.DesiredStack.ListenerConfig;
+import dev.covey.master.openstack.DesiredStack.Server;
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticSpec;
@@ -15,10 +15,10 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectExecutor;
@@ -46,13 +46,18 @@ public final class StackEffectHandler {
     }
 
     /** Returns the executor for {@link StackEffect}s. */
-    public EffectExecutor effector(Executor threads, Store store, CloudConnectionMetrics metrics, ServerCpuMonitor cpu) {
+    public EffectExecutor effector(
+            Executor threads, Store store, CloudConnectionMetrics metrics, ServerCpuMonitor cpu) {
         return EffectExecutor.blocking(
                 threads, (effect, scope) -> step((StackEffect) effect, scope, store, metrics, cpu));
     }
 
     private String step(
-            StackEffect effect, EffectScope scope, Store store, CloudConnectionMetrics metrics, ServerCpuMonitor cpu) {
+            StackEffect effect,
+            EffectScope scope,
+            Store store,
+            CloudConnectionMetrics metrics,
+            ServerCpuMonitor cpu) {
         Resources resources = new Resources(store.view());
         Optional<HeldStack> held = HeldStack.of(resources.view(), effect.cluster());
         if (held.isEmpty()) {
@@ -62,7 +67,8 @@ public final class StackEffectHandler {
         CloudCredentials credentials = login(cloud);
         String name = held.get().name();
         Optional<ElasticSpec> wanted =
-                resources.get(Type.CLUSTER, effect.cluster())
+                resources
+                        .get(Type.CLUSTER, effect.cluster())
                         .map(Resource::spec)
                         .flatMap(ClusterSpec::elastic);
         if (wanted.isEmpty()) {
@@ -104,7 +110,11 @@ public final class StackEffectHandler {
     }
 
     /** Records the average connections per healthy server; Octavia reports only the total. */
-    private void count(CloudCredentials credentials, ObservedStack stack, String cluster, CloudConnectionMetrics metrics) {
+    private void count(
+            CloudCredentials credentials,
+            ObservedStack stack,
+            String cluster,
+            CloudConnectionMetrics metrics) {
         long answering =
                 stack.servers().values().stream().filter(ObservedStack.Server::answers).count();
         if (answering > 0 && !stack.balancer().isEmpty()) {
@@ -129,7 +139,8 @@ public final class StackEffectHandler {
     }
 
     private CloudCredentials login(Resource<CloudSpec, NoStatus> cloud) {
-        return CloudCredentials.of(cloud.spec(), unsealer.open(cloud.key().specRow(), cloud.spec().secret()));
+        return CloudCredentials.of(
+                cloud.spec(), unsealer.open(cloud.key().specRow(), cloud.spec().secret()));
     }
 
     private static void confirm(EffectScope scope) {
@@ -149,7 +160,9 @@ public final class StackEffectHandler {
                 cloud.dnsZone(),
                 cluster.dnsName(),
                 cluster.vpn().isPresent() ? 0 : listenerSpec.port().orElseThrow(),
-                cluster.vpn().isPresent() ? ElasticWorkerSetup.PORT : listenerSpec.inside().orElseThrow(),
+                cluster.vpn().isPresent()
+                        ? ElasticWorkerSetup.PORT
+                        : listenerSpec.inside().orElseThrow(),
                 listenerSpec.protocol() == Protocol.HTTP,
                 listenerSpec.healthPath());
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.openstack.HeatClient.StackResource;
-import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.elastic.state.ObservedStack.Server;
 import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.openstack.HeatClient.Stack;
+import dev.covey.master.openstack.HeatClient.StackResource;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,9 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                         .parts(stack).stream()
                                 .collect(
                                         Collectors.toMap(
-                                                StackResource::name, Function.identity(), StackObserver::newer));
+                                                StackResource::name,
+                                                Function.identity(),
+                                                StackObserver::newer));
         Map<String, Server> servers = servers(parts);
         String why =
                 switch (state) {
@@ -53,7 +55,9 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                 why,
                 ready(parts, LoadBalancerTemplate.BALANCER).map(StackResource::id).orElse(""),
                 address(parts),
-                ready(parts, LoadBalancerTemplate.RECORD).map(_ -> LoadBalancerTemplate.domain(order)).orElse(""),
+                ready(parts, LoadBalancerTemplate.RECORD)
+                        .map(_ -> LoadBalancerTemplate.domain(order))
+                        .orElse(""),
                 publicAddress(parts, HeatTemplate.BASTION_ADDRESS),
                 servers);
     }
@@ -105,7 +109,12 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
 
     private String publicAddress(Map<String, StackResource> parts, String name) {
         return ready(parts, name)
-                .flatMap(resource -> find(OpenStackService.NEUTRON, "/floatingips/" + resource.id(), "floatingip"))
+                .flatMap(
+                        resource ->
+                                find(
+                                        OpenStackService.NEUTRON,
+                                        "/floatingips/" + resource.id(),
+                                        "floatingip"))
                 .map(tree -> tree.path("floating_ip_address").stringValue(""))
                 .orElse("");
     }
@@ -117,10 +126,12 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
                 .collect(Collectors.toMap(id -> id, id -> server(id, parts, members)));
     }
 
-    private static Server server(String id, Map<String, StackResource> parts, Map<String, Member> members) {
+    private static Server server(
+            String id, Map<String, StackResource> parts, Map<String, Member> members) {
         StackResource server = parts.getOrDefault(HeatTemplate.SERVER + id, StackResource.MISSING);
         StackResource member = parts.getOrDefault(HeatTemplate.MEMBER + id, StackResource.MISSING);
-        Optional<StackResource> broken = Stream.of(server, member).filter(StackResource::isBroken).findFirst();
+        Optional<StackResource> broken =
+                Stream.of(server, member).filter(StackResource::isBroken).findFirst();
         Member seen = members.getOrDefault(member.id(), Member.UNKNOWN);
         return new Server(
                 broken.isPresent()
@@ -162,6 +173,8 @@ record StackObserver(OpenStackSession cloud, DesiredStack order) {
     /** Fetches a resource; empty if it was deleted outside Heat. */
     private Optional<JsonNode> find(OpenStackService service, String path, String field) {
         OpenStackResponse response = cloud.ask(service, "GET", path, Optional.empty());
-        return response.isMissing() ? Optional.empty() : Optional.of(response.json(field).path(field));
+        return response.isMissing()
+                ? Optional.empty()
+                : Optional.of(response.json(field).path(field));
     }
 }

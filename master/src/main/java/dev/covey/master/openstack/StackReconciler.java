@@ -1,8 +1,8 @@
 package dev.covey.master.openstack;
 
-import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.openstack.HeatClient.Stack;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,8 @@ public final class StackReconciler {
      * @param confirm called before each mutation; throws if this master has lost leadership
      * @return the observed state, including any rejection by the cloud
      */
-    public ObservedStack reconcile(CloudCredentials credentials, DesiredStack order, Runnable confirm) {
+    public ObservedStack reconcile(
+            CloudCredentials credentials, DesiredStack order, Runnable confirm) {
         OpenStackSession session = new OpenStackSession(client, keystone, credentials);
         HeatClient heat = new HeatClient(session);
         Optional<Stack> found = heat.find(order.name());
@@ -91,7 +92,9 @@ public final class StackReconciler {
         }
         confirm.run();
         List<OpenStackResponse> replies =
-                lost.stream().map(part -> new HeatClient(session).markUnhealthy(stack, part)).toList();
+                lost.stream()
+                        .map(part -> new HeatClient(session).markUnhealthy(stack, part))
+                        .toList();
         return replies.stream().allMatch(OpenStackResponse::isSuccess);
     }
 
@@ -115,12 +118,15 @@ public final class StackReconciler {
             DesiredStack order,
             HeatTemplate template,
             Runnable confirm) {
-        Map<String, String> subnets = new ProjectInventoryClient(session).subnets(template.networks());
-        HeatClient.StackRequest request = new HeatClient.StackRequest(order.name(), order.owner(), template, subnets);
+        Map<String, String> subnets =
+                new ProjectInventoryClient(session).subnets(template.networks());
+        HeatClient.StackRequest request =
+                new HeatClient.StackRequest(order.name(), order.owner(), template, subnets);
         HeatClient heat = new HeatClient(session);
         confirm.run();
         OpenStackResponse response =
-                found.map(stack -> heat.replace(stack, request)).orElseGet(() -> heat.create(request));
+                found.map(stack -> heat.replace(stack, request))
+                        .orElseGet(() -> heat.create(request));
         if (response.isSuccess() || response.isBusy()) { // if busy, the next step retries
             backoff.end(order.owner());
         } else {
@@ -148,7 +154,8 @@ public final class StackReconciler {
      * @param confirm as for {@link #reconcile}
      * @return whether the owner's stack is gone
      */
-    public boolean remove(CloudCredentials credentials, String name, String owner, Runnable confirm) {
+    public boolean remove(
+            CloudCredentials credentials, String name, String owner, Runnable confirm) {
         HeatClient heat = new HeatClient(new OpenStackSession(client, keystone, credentials));
         Optional<Stack> found = heat.find(name).filter(stack -> stack.isOf(owner));
         if (found.isEmpty()) {
@@ -164,7 +171,8 @@ public final class StackReconciler {
             return;
         }
         if (stack.isEnding() && !backoff.isOver(owner, END)) {
-            throw OpenStackProblems.refused("Heat failed to delete it: " + OpenStackResponse.shortened(stack.reason()));
+            throw OpenStackProblems.refused(
+                    "Heat failed to delete it: " + OpenStackResponse.shortened(stack.reason()));
         }
         confirm.run();
         OpenStackResponse response = heat.delete(stack);
@@ -201,6 +209,7 @@ public final class StackReconciler {
 
     /** Returns the project's inventory, for forms and name lookups. */
     public ProjectInventory inventory(CloudCredentials credentials) {
-        return new ProjectInventoryClient(new OpenStackSession(client, keystone, credentials)).fetch();
+        return new ProjectInventoryClient(new OpenStackSession(client, keystone, credentials))
+                .fetch();
     }
 }

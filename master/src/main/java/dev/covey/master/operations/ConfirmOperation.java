@@ -1,9 +1,9 @@
 package dev.covey.master.operations;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.Kind;
@@ -19,7 +19,8 @@ import dev.covey.pki.Sha256Digests;
  *
  * @param operation id or name
  */
-public record ConfirmOperation(String operation, String code, StoreSealer seals) implements Command {
+public record ConfirmOperation(String operation, String code, StoreSealer seals)
+        implements Command {
 
     @Override
     public Kind kind() {
@@ -45,7 +46,8 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
                                                 "no_code_awaited",
                                                 "Expected an operation that waits for its code, but '%s' is not waiting for one. Start it again."
                                                         .formatted(old.name())));
-        boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
+        boolean right =
+                Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
         return CommandPlan.of(
                 context.newTransaction().update(old, old.spec().with(was.tried(right))),
                 old.key(),

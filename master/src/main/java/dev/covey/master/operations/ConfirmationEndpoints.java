@@ -1,21 +1,21 @@
 package dev.covey.master.operations;
 
-import dev.covey.master.platform.api.CommandExecutor;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.operations.OperationView;
-import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.model.FieldChecks;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ConfirmationCode;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
@@ -80,7 +80,8 @@ public final class ConfirmationEndpoints {
                                             .formatted(now.name())
                                     + " try %d more times.".formatted(confirmation.triesLeft())));
         }
-        return CommandExecutor.withWriteHeaders(executor.show(executor.reading(call), now), call, result);
+        return CommandExecutor.withWriteHeaders(
+                executor.show(executor.reading(call), now), call, result);
     }
 
     private ApiResponse code(ApiCall call) {

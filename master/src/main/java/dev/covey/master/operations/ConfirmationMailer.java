@@ -1,10 +1,10 @@
 package dev.covey.master.operations;
 
-import dev.covey.master.platform.operations.OperationProgress;
-import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.notifications.EmailMessage;
 import dev.covey.master.notifications.EmailMessage.Code;
 import dev.covey.master.notifications.MailEffect;
+import dev.covey.master.platform.operations.OperationEffect;
+import dev.covey.master.platform.operations.OperationProgress;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.MailSettings;
@@ -14,8 +14,8 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EffectUpdate;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import java.time.format.DateTimeFormatter;
@@ -26,7 +26,8 @@ import java.util.Optional;
  * so the next active master can resend an email with an unknown outcome, using the same code and
  * id.
  */
-record ConfirmationMailer(Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
+record ConfirmationMailer(
+        Resource<OperationSpec, OperationStatus> operation, ReconcileContext situation) {
 
     /** The stored state: the epoch of the last send attempt and whether its outcome is known. */
     private record Sent(String epoch, boolean ended) {}

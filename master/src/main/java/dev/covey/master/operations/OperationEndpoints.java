@@ -1,19 +1,19 @@
 package dev.covey.master.operations;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.membership.ServerProvisioner;
-import dev.covey.master.membership.NodeInputParser;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.membership.NodeInputParser;
+import dev.covey.master.membership.ServerProvisioner;
+import dev.covey.master.notifications.EventView;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.notifications.EventView;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
@@ -35,7 +35,8 @@ public final class OperationEndpoints {
     private final ServerProvisioner provisioner;
 
     /** Creates the endpoints. */
-    public OperationEndpoints(CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
+    public OperationEndpoints(
+            CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
         this.executor = executor;
         this.lists = lists;
         this.provisioner = provisioner;
@@ -73,7 +74,9 @@ public final class OperationEndpoints {
                         ONE + ":cancel",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(TAG, "Cancels an operation.", OperationView.class),
-                        call -> executor.change(call, new CancelOperation(call.variable("operation")))),
+                        call ->
+                                executor.change(
+                                        call, new CancelOperation(call.variable("operation")))),
                 ApiEndpoint.reads(
                         SELF + "/events",
                         AccessLevel.VIEWER,

@@ -1,9 +1,9 @@
 package dev.covey.master.operations;
 
-import dev.covey.master.platform.operations.OperationProgress;
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationEffect;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.OperationProgress;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
@@ -14,17 +14,17 @@ import dev.covey.model.OperationStatus;
 import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
@@ -60,7 +60,9 @@ public final class OperationsController implements Controller {
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.OPERATION), ControllerOutput.rows(OperationEffect.PREFIX));
+        return Set.of(
+                ControllerOutput.status(Kind.OPERATION),
+                ControllerOutput.rows(OperationEffect.PREFIX));
     }
 
     @Override
@@ -83,16 +85,20 @@ public final class OperationsController implements Controller {
     private static ReconcilePlan clear(String key, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         forget(key, context, builder);
-        return builder.isEmpty() ? ReconcilePlan.NOTHING : ReconcilePlan.of(builder, "the operation is gone");
+        return builder.isEmpty()
+                ? ReconcilePlan.NOTHING
+                : ReconcilePlan.of(builder, "the operation is gone");
     }
 
-    private static void forget(String operation, ReconcileContext context, TransactionBuilder builder) {
+    private static void forget(
+            String operation, ReconcileContext context, TransactionBuilder builder) {
         Stream.of(OperationEffect.row(operation), ConfirmationMailer.row(operation))
                 .filter(row -> context.view().get(row).isPresent())
                 .forEach(builder::delete);
     }
 
-    private ReconcilePlan plan(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+    private ReconcilePlan plan(
+            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
         Optional<OperationStatus> status =
                 operation.status().filter(s -> s.attempt() == spec.attempt());
@@ -108,7 +114,8 @@ public final class OperationsController implements Controller {
         return goOn(operation, status.get(), context);
     }
 
-    private ReconcilePlan begin(Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
+    private ReconcilePlan begin(
+            Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         OperationSpec spec = operation.spec();
         Optional<OperationJob> job = jobs.of(spec.type());
         List<String> log = operation.status().map(OperationStatus::log).orElse(List.of());
@@ -187,7 +194,8 @@ public final class OperationsController implements Controller {
      * Returns whether a resumable job stopped only because leadership was unconfirmed. It must then
      * be restarted, by this master or the next, instead of failing.
      */
-    private boolean isInterrupted(Resource<OperationSpec, OperationStatus> operation, EffectUpdate update) {
+    private boolean isInterrupted(
+            Resource<OperationSpec, OperationStatus> operation, EffectUpdate update) {
         return update instanceof EffectUpdate.Failed(var _, var problem)
                 && problem.code().equals(EffectScope.UNCONFIRMED)
                 && !operation.spec().cancelled()
@@ -201,8 +209,7 @@ public final class OperationsController implements Controller {
     private static boolean isOfThisTerm(
             Resource<OperationSpec, OperationStatus> operation, ReconcileContext context) {
         Running running = new Running(operation.spec().attempt(), context.epoch());
-        return context
-                .view()
+        return context.view()
                 .get(OperationEffect.row(operation.id()))
                 .map(StoreRow::value)
                 .map(v -> Json.read(v, Running.class))
@@ -218,10 +225,7 @@ public final class OperationsController implements Controller {
             return write(operation, progress.ended(State.CANCELLED, "cancelled"), context);
         }
         return isResumable(operation)
-                ? write(
-                        operation,
-                        progress.line("taken over in epoch " + context.epoch()),
-                        context)
+                ? write(operation, progress.line("taken over in epoch " + context.epoch()), context)
                 : write(
                         operation,
                         progress.ended(
@@ -256,7 +260,8 @@ public final class OperationsController implements Controller {
         if (!isOfThisTerm(operation, context)) {
             builder.put(row, running);
         }
-        return ReconcilePlan.of(builder, words).with(new OperationEffect(operation.id(), operation.spec()));
+        return ReconcilePlan.of(builder, words)
+                .with(new OperationEffect(operation.id(), operation.spec()));
     }
 
     private static void emitEvent(

@@ -1,9 +1,9 @@
 package dev.covey.master.operations;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -51,6 +51,7 @@ public record RetryOperation(String operation) implements Command {
                             + " Start a new one.");
         }
         OperationSpec spec = old.spec().nextAttempt();
-        return CommandPlan.of(context.newTransaction().update(old, spec), old.key(), "attempt " + spec.attempt());
+        return CommandPlan.of(
+                context.newTransaction().update(old, spec), old.key(), "attempt " + spec.attempt());
     }
 }

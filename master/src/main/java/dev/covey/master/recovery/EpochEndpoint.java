@@ -1,14 +1,14 @@
 package dev.covey.master.recovery;
 
+import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LiveState;
-import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.StoreView;
@@ -66,7 +66,9 @@ public final class EpochEndpoint {
                                 group.term(),
                                 view.revision(),
                                 ClusterTime.read(view),
-                                RecoveryRecord.all(view).stream().map(EpochEndpoint::summary).toList())));
+                                RecoveryRecord.all(view).stream()
+                                        .map(EpochEndpoint::summary)
+                                        .toList())));
     }
 
     private static PastRecovery summary(RecoveryRecord recovery) {
@@ -91,5 +93,9 @@ public final class EpochEndpoint {
 
     /** One forced recovery. */
     record PastRecovery(
-            long incarnation, Instant at, String survivor, List<String> lost, RecoveryRecord.LogPosition had) {}
+            long incarnation,
+            Instant at,
+            String survivor,
+            List<String> lost,
+            RecoveryRecord.LogPosition had) {}
 }

@@ -1,8 +1,8 @@
 package dev.covey.master.recovery;
 
 import dev.covey.kv.Bytes;
-import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyEvent;
+import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyValue;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
@@ -94,7 +94,8 @@ public record LostChange(
     }
 
     /** Decodes a row; empty if it is of another kind or unreadable by this version. */
-    private static Optional<Resource<ResourceSpec, ResourceStatus>> resource(KeyValue row, Kind kind) {
+    private static Optional<Resource<ResourceSpec, ResourceStatus>> resource(
+            KeyValue row, Kind kind) {
         if (row.value().isEmpty() || !row.key().utf8().startsWith(Key.specPrefix(kind))) {
             return Optional.empty();
         }

@@ -3,18 +3,18 @@ package dev.covey.master.recovery;
 import dev.covey.kv.KeySpace;
 import dev.covey.master.membership.AddMaster;
 import dev.covey.master.membership.DeleteNode;
-import dev.covey.master.vpn.CreateUser;
 import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.vpn.CreateUser;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.StoreIncarnation;
 import java.util.stream.Collectors;
 
 /**
@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * @param event the same as the reason of an event
  * @param source what the epoch began with, for people
  */
-public record NewEpoch(RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
+public record NewEpoch(
+        RecoveryRecord recovery, String cause, String event, String source, IdGenerator ids) {
 
     private static final int LONGEST = 400;
 
@@ -54,7 +55,9 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
 
     private TransactionBuilder told(Resources current) {
         String names =
-                recovery.lost().stream().map(RecoveryRecord.Lost::name).collect(Collectors.joining(", "));
+                recovery.lost().stream()
+                        .map(RecoveryRecord.Lost::name)
+                        .collect(Collectors.joining(", "));
         String all = names.length() <= LONGEST ? names : recovery.lost().size() + " masters";
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());

@@ -1,15 +1,15 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -54,7 +54,8 @@ public record ChangeInbound(String inbound, OptionalLong revision, InboundInput 
             builder.expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
         builder.update(old, next.next(), spec);
-        return CommandPlan.of(builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
+        return CommandPlan.of(
+                builder, old.key(), "name " + next.name() + changes(old.spec(), spec));
     }
 
     /** Names the changed settings for the audit log. Keys never change here. */

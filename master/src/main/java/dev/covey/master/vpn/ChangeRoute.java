@@ -1,13 +1,13 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;

@@ -1,19 +1,19 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -40,7 +40,8 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
     @Override
     public CommandPlan plan(CommandContext context) {
         FieldChecks.that(input.name().isPresent(), "name", "a name", "missing");
-        FieldChecks.that(input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
+        FieldChecks.that(
+                input.masquerade().isPresent(), "masquerade", "HOST or HOST:PORT", "missing");
         HostPort.parse("masquerade", input.masquerade().orElseThrow(), 443);
         CommandPreconditions.unlocked(context.resources());
         Resource<NodeSpec, NodeStatus> on = context.resources().find(Type.NODE, node);

@@ -1,10 +1,10 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;

@@ -1,9 +1,9 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
@@ -34,6 +34,7 @@ public record DeleteInbound(String inbound, OptionalLong revision) implements Co
         Resource<InboundSpec, InboundStatus> old = context.resources().find(Type.INBOUND, inbound);
         CommandPreconditions.revision(old, revision);
         CommandPreconditions.unlocked(context.resources());
-        return CommandPlan.of(context.newTransaction().delete(old), old.key(), "name " + old.name());
+        return CommandPlan.of(
+                context.newTransaction().delete(old), old.key(), "name " + old.name());
     }
 }

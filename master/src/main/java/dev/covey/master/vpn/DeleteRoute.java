@@ -1,9 +1,9 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandContext;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -13,8 +13,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import java.util.OptionalLong;
 

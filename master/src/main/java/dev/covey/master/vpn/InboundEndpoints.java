@@ -1,23 +1,23 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.membership.DeletionPlanner;
-import dev.covey.model.HostPort;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.membership.DeletionPlanner;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
@@ -40,7 +40,12 @@ public final class InboundEndpoints {
     private final SiteProbe probe;
 
     /** Creates the endpoints. The probe checks masquerade sites when they are set. */
-    public InboundEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, IdGenerator ids, SiteProbe probe) {
+    public InboundEndpoints(
+            CommandExecutor executor,
+            ListHandler lists,
+            StoreSealer seals,
+            IdGenerator ids,
+            SiteProbe probe) {
         this.executor = executor;
         this.lists = lists;
         this.seals = seals;
@@ -91,7 +96,8 @@ public final class InboundEndpoints {
 
     private ApiResponse get(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.INBOUND, call.variable("inbound")));
+        return executor.show(
+                result, result.resources().find(Type.INBOUND, call.variable("inbound")));
     }
 
     private ApiResponse create(ApiCall call) {
@@ -99,7 +105,8 @@ public final class InboundEndpoints {
         InboundInput input = body.settings().input();
         checkSite(call, input.masquerade());
         return executor.create(
-                call, new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
+                call,
+                new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals));
     }
 
     private ApiResponse change(ApiCall call) {
@@ -127,8 +134,7 @@ public final class InboundEndpoints {
             return;
         }
         String site = masquerade.get();
-        SiteProbe.Finding finding =
-                probe.probe(HostPort.parse("masquerade", site, 443));
+        SiteProbe.Finding finding = probe.probe(HostPort.parse("masquerade", site, 443));
         switch (finding) {
             case GOOD -> {}
             case NO_TLS_1_3 ->

@@ -15,10 +15,10 @@ import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
@@ -72,14 +72,14 @@ public final class InboundStatusController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        return context
-                .resources()
+        return context.resources()
                 .get(Type.INBOUND, key)
                 .map(inbound -> plan(inbound, context))
                 .orElse(ReconcilePlan.NOTHING);
     }
 
-    private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
+    private static ReconcilePlan plan(
+            Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
                 context.resources().get(Type.NODE, inbound.spec().node());
         InboundStatus now =

@@ -2,8 +2,8 @@ package dev.covey.master.vpn;
 
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 
 /** Adds transaction conditions that a referenced resource still exists at commit. */
 final class ReferenceConditions {

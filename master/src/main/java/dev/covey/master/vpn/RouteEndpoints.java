@@ -1,18 +1,18 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.membership.DeletionPlanner;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.membership.DeletionPlanner;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.Kind;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.Type;
@@ -67,7 +67,8 @@ public final class RouteEndpoints {
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Deletes a route. Its inbounds are kept, without a route."),
+                        EndpointDoc.noContent(
+                                TAG, "Deletes a route. Its inbounds are kept, without a route."),
                         this::delete));
     }
 

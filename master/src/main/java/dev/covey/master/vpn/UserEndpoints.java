@@ -1,20 +1,20 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.ListHandler;
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
 import dev.covey.master.vpn.subscription.qr.QrSvg;
@@ -39,7 +39,11 @@ public final class UserEndpoints {
     private final SubscriptionService subscriptions;
 
     /** Creates the endpoints. */
-    public UserEndpoints(CommandExecutor executor, ListHandler lists, StoreSealer seals, SubscriptionService subscriptions) {
+    public UserEndpoints(
+            CommandExecutor executor,
+            ListHandler lists,
+            StoreSealer seals,
+            SubscriptionService subscriptions) {
         this.executor = executor;
         this.lists = lists;
         this.seals = seals;
@@ -86,7 +90,8 @@ public final class UserEndpoints {
                         RequestMethod.POST,
                         ONE + ":reset",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads(TAG, "Resets a user's traffic usage to 0.", UserView.class),
+                        EndpointDoc.reads(
+                                TAG, "Resets a user's traffic usage to 0.", UserView.class),
                         call -> executor.change(call, new ResetUsage(call.variable("user")))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -96,7 +101,9 @@ public final class UserEndpoints {
                                 TAG,
                                 "Revokes a user's link and credential and issues new ones.",
                                 UserView.class),
-                        call -> executor.change(call, new RevokeUser(call.variable("user"), seals))),
+                        call ->
+                                executor.change(
+                                        call, new RevokeUser(call.variable("user"), seals))),
                 ApiEndpoint.live(
                         ONE + "/link",
                         AccessLevel.ADMIN,

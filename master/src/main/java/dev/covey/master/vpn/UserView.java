@@ -1,8 +1,8 @@
 package dev.covey.master.vpn;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Resource;

@@ -1,7 +1,7 @@
 package dev.covey.master.watch;
 
-import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.InboundSpec;
@@ -14,8 +14,8 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;

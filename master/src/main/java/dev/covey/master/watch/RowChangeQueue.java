@@ -2,10 +2,10 @@ package dev.covey.master.watch;
 
 import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.covey.master.watch;
 
-import dev.covey.master.platform.api.KindLookup;
-import dev.covey.master.platform.http.SseWriter;
-import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.fleet.LinkedClusterCache;
 import dev.covey.master.platform.api.EventStreamSource;
+import dev.covey.master.platform.api.KindLookup;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QuorumState;
+import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.master.fleet.LinkedClusterCache;
+import dev.covey.master.platform.http.SseWriter;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.quorum.QuorumMember;
@@ -136,7 +136,8 @@ final class WatchStream {
         }
     }
 
-    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected) throws IOException {
+    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected)
+            throws IOException {
         Resources current = reader.local();
         ViewContext views = new ViewContext(current, live);
         for (Key key : affected.by(batch.rows(), current)) {

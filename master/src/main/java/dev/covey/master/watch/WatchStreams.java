@@ -1,12 +1,12 @@
 package dev.covey.master.watch;
 
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.SseWriter;
-import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.fleet.LinkedClusterCache;
 import dev.covey.master.platform.api.EventStreamSource;
 import dev.covey.master.platform.api.LiveState;
-import dev.covey.master.fleet.LinkedClusterCache;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -30,7 +30,12 @@ public final class WatchStreams implements EventStreamSource {
     private final Semaphore slots = new Semaphore(MAX_STREAMS);
 
     /** Creates a factory of streams that watch the given store. */
-    public WatchStreams(Store store, StoreReader reader, LiveState live, LinkedClusterCache linkedClusters, Clock clock) {
+    public WatchStreams(
+            Store store,
+            StoreReader reader,
+            LiveState live,
+            LinkedClusterCache linkedClusters,
+            Clock clock) {
         this.linkedClusters = linkedClusters;
         this.clock = clock;
         this.store = store;
@@ -47,7 +52,9 @@ public final class WatchStreams implements EventStreamSource {
             throw new ProblemException(
                     new Problem.LimitReached(
                             "too_many_streams",
-                            "Expected fewer than " + MAX_STREAMS + " open event streams. Close some."));
+                            "Expected fewer than "
+                                    + MAX_STREAMS
+                                    + " open event streams. Close some."));
         }
         return ApiResponse.stream(
                 SseWriter.TYPE,

@@ -1,15 +1,15 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.addresses.HostAddresses;
-import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.cluster.PackageSource;
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.membership.ServerProvisioner;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.membership.ServerProvisioner;
-import dev.covey.master.vpn.SiteProbe;
-import dev.covey.master.cluster.PackageSource;
+import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.vpn.SiteProbe;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param self this master's node id
  */
-public record ApiDependencies(String self, Machine machine, State state, Trust trust, External outside) {
+public record ApiDependencies(
+        String self, Machine machine, State state, Trust trust, External outside) {
 
     /**
      * Facilities of the local machine.
@@ -41,7 +42,8 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
      * @param time cluster time, as far as this master knows it
      * @param images image contents on this master's disk
      */
-    public record Machine(Clock clock, InstantSource time, IdGenerator ids, TaskRunner tasks, BlobStore images) {}
+    public record Machine(
+            Clock clock, InstantSource time, IdGenerator ids, TaskRunner tasks, BlobStore images) {}
 
     /**
      * The cluster's state.
@@ -49,7 +51,8 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
      * @param cache cache of decoded rows, shared by all readers on this master
      * @param metrics live node metrics, collected by the active master
      */
-    public record State(Store store, ResourceCache cache, QuorumMembership quorum, ClusterMetrics metrics) {}
+    public record State(
+            Store store, ResourceCache cache, QuorumMembership quorum, ClusterMetrics metrics) {}
 
     /**
      * Secrets and certificates.
@@ -72,8 +75,8 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
     /**
      * Connections to other systems.
      *
-     * @param forwarder creates the forwarder to the active master; {@link ActiveMasterForwarder#NONE} for a
-     *     single master
+     * @param forwarder creates the forwarder to the active master; {@link
+     *     ActiveMasterForwarder#NONE} for a single master
      * @param loggedIn called with the name of each administrator who logs in
      * @param host the machine's addresses, which may get the virtual IP
      * @param broker sends interactive requests to workers

@@ -1,53 +1,53 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.addresses.HoldVirtualIpEffect;
-import dev.covey.master.addresses.VirtualIpHolder;
-import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.addresses.DnsNameController;
-import dev.covey.master.addresses.VirtualIpController;
-import dev.covey.master.notifications.AlarmsController;
-import dev.covey.master.backups.BackupsController;
-import dev.covey.master.certificates.CertificatesController;
-import dev.covey.master.certificates.DomainsController;
-import dev.covey.master.certificates.CertificateOrderController;
-import dev.covey.master.openstack.StackController;
-import dev.covey.master.cluster.ClusterController;
-import dev.covey.master.cluster.LeaderHealth;
-import dev.covey.master.elastic.ElasticWorkerController;
-import dev.covey.master.elastic.ElasticController;
-import dev.covey.master.instances.FailureHistoryController;
-import dev.covey.master.instances.InstancesController;
-import dev.covey.master.membership.MembershipController;
-import dev.covey.master.instances.NetworkController;
-import dev.covey.master.platform.operations.OperationEffect;
-import dev.covey.master.operations.OperationsController;
-import dev.covey.master.vpn.InboundStatusController;
-import dev.covey.master.cluster.PruningController;
-import dev.covey.master.membership.quorum.QuorumChangeEffect;
-import dev.covey.master.membership.quorum.QuorumController;
-import dev.covey.master.vpn.RoutesController;
-import dev.covey.master.membership.StandInController;
-import dev.covey.master.notifications.WebhookController;
-import dev.covey.master.dispatch.AgentDispatcher;
 import dev.covey.master.addresses.DnsPublishEffect;
 import dev.covey.master.addresses.DnsPublisher;
-import dev.covey.master.notifications.MailEffect;
+import dev.covey.master.addresses.HoldVirtualIpEffect;
+import dev.covey.master.addresses.VirtualIpController;
+import dev.covey.master.addresses.VirtualIpHolder;
+import dev.covey.master.backups.BackupsController;
+import dev.covey.master.certificates.CertificateOrderController;
+import dev.covey.master.certificates.CertificatesController;
+import dev.covey.master.certificates.DomainsController;
+import dev.covey.master.cluster.ClusterController;
+import dev.covey.master.cluster.LeaderHealth;
+import dev.covey.master.cluster.PruningController;
+import dev.covey.master.dispatch.AgentDispatcher;
+import dev.covey.master.elastic.ElasticController;
+import dev.covey.master.elastic.ElasticWorkerController;
+import dev.covey.master.instances.FailureHistoryController;
+import dev.covey.master.instances.InstancesController;
+import dev.covey.master.instances.NetworkController;
+import dev.covey.master.membership.MembershipController;
+import dev.covey.master.membership.StandInController;
+import dev.covey.master.membership.quorum.QuorumChangeEffect;
+import dev.covey.master.membership.quorum.QuorumController;
+import dev.covey.master.notifications.AlarmsController;
 import dev.covey.master.notifications.EmailSender;
+import dev.covey.master.notifications.MailEffect;
+import dev.covey.master.notifications.WebhookController;
+import dev.covey.master.notifications.WebhookEffect;
+import dev.covey.master.notifications.WebhookSender;
+import dev.covey.master.openstack.CloudConnectionMetrics;
 import dev.covey.master.openstack.ServerCpuMonitor;
+import dev.covey.master.openstack.StackController;
 import dev.covey.master.openstack.StackEffect;
 import dev.covey.master.openstack.StackEffectHandler;
 import dev.covey.master.openstack.StackReconciler;
-import dev.covey.master.openstack.CloudConnectionMetrics;
-import dev.covey.master.notifications.WebhookSender;
-import dev.covey.master.notifications.WebhookEffect;
+import dev.covey.master.operations.OperationsController;
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.platform.operations.OperationEffect;
+import dev.covey.master.vpn.InboundStatusController;
+import dev.covey.master.vpn.RoutesController;
+import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.clustertime.ClockJump;
-import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.CommittedPlan;
-import dev.covey.runtime.control.EffectExecutor;
+import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerEngine;
 import dev.covey.runtime.control.ControllerRegistry;
+import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
@@ -77,7 +77,8 @@ final class LeaderTerm {
         this.epoch = epoch;
         this.context = context;
         this.metrics = new CloudConnectionMetrics(context.time().cluster()::now);
-        this.serverCpu = new ServerCpuMonitor(context.time().clock(), context.time().cluster()::now);
+        this.serverCpu =
+                new ServerCpuMonitor(context.time().clock(), context.time().cluster()::now);
         Running controllers = new Running();
         Running sessions = new Running();
         this.dispatch =
@@ -102,7 +103,9 @@ final class LeaderTerm {
                         context.time().cluster(),
                         context.ids(),
                         effector());
-        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
+        this.engine =
+                new ControllerEngine(
+                        epoch, new ControllerRegistry(controllers()), ports, controllers, journal);
         running.add(controllers);
         running.add(sessions);
     }
@@ -124,7 +127,11 @@ final class LeaderTerm {
         }
 
         /** Steps a machine until it has finished. */
-        void start(StepScheduler scheduler, String name, StepLoop.Step machine, BooleanSupplier finished) {
+        void start(
+                StepScheduler scheduler,
+                String name,
+                StepLoop.Step machine,
+                BooleanSupplier finished) {
             handle =
                     scheduler.start(
                             name,
@@ -184,7 +191,9 @@ final class LeaderTerm {
                 new DnsPublisher(context.secrets().unsealer())
                         .effector(context.threads(), context.store().store());
         EffectExecutor stacks =
-                new StackEffectHandler(new StackReconciler(context.time().clock()), context.secrets().unsealer())
+                new StackEffectHandler(
+                                new StackReconciler(context.time().clock()),
+                                context.secrets().unsealer())
                         .effector(context.threads(), context.store().store(), metrics, serverCpu);
         EffectExecutor webhook =
                 new WebhookSender(context.secrets().unsealer(), context.time().clock())

@@ -1,15 +1,15 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.platform.api.LinkedClusterForwarder;
-import dev.covey.master.platform.forwarding.EventStreamRelay;
-import dev.covey.master.fleet.HttpsLinkedClusterForwarder;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.fleet.ClusterLinkHandler;
-import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.fleet.HttpsLinkedClusterForwarder;
+import dev.covey.master.fleet.LinkedClusterCache;
 import dev.covey.master.fleet.LinkedClusterPoller;
 import dev.covey.master.fleet.RemoteClient;
-import dev.covey.master.fleet.LinkedClusterCache;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.LinkedClusterForwarder;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.forwarding.EventStreamRelay;
 import dev.covey.runtime.task.TaskRunner;
 
 /**
@@ -35,7 +35,8 @@ final class LinkedClusterWiring {
     }
 
     LinkedClusterForwarder forwarder() {
-        return new HttpsLinkedClusterForwarder(client, seals, new EventStreamRelay(machine.tasks(), machine.clock()));
+        return new HttpsLinkedClusterForwarder(
+                client, seals, new EventStreamRelay(machine.tasks(), machine.clock()));
     }
 
     ClusterLinkHandler linking(CommandExecutor executor) {
@@ -43,6 +44,7 @@ final class LinkedClusterWiring {
     }
 
     TaskRunner.Cancel startPolling(TaskRunner tasks) {
-        return new LinkedClusterPoller(reader::local, client, seals, cache, machine.time()).start(tasks);
+        return new LinkedClusterPoller(reader::local, client, seals, cache, machine.time())
+                .start(tasks);
     }
 }

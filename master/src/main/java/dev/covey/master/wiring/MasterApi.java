@@ -1,75 +1,75 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.platform.auth.RequestAuthenticator;
-import dev.covey.master.platform.auth.FailedLoginAudit;
-import dev.covey.master.platform.auth.LoginThrottle;
-import dev.covey.master.platform.auth.PasswordHashingPool;
-import dev.covey.master.membership.connectivity.DialBackProber;
-import dev.covey.master.platform.api.ApiRouter;
-import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.ActiveMasterForwarder;
-import dev.covey.master.platform.forwarding.MetricsMirror;
-import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.watch.WatchStreams;
-import dev.covey.master.platform.api.OpenApiEndpoint;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.administrators.AccountEndpoints;
 import dev.covey.master.addresses.AddressEndpoints;
+import dev.covey.master.addresses.DnsPublisher;
+import dev.covey.master.administrators.AccountEndpoints;
+import dev.covey.master.administrators.LoginService;
+import dev.covey.master.administrators.SessionEndpoints;
 import dev.covey.master.backups.BackupEndpoints;
+import dev.covey.master.backups.BackupLister;
+import dev.covey.master.backups.BackupTargetResolver;
 import dev.covey.master.certificates.CertificateEndpoints;
-import dev.covey.master.openstack.CloudEndpoints;
 import dev.covey.master.cluster.ClusterEndpoints;
-import dev.covey.master.operations.ConfirmationEndpoints;
-import dev.covey.master.membership.SshConnectHandler;
-import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.cluster.FleetEndpoints;
+import dev.covey.master.cluster.MasterMetricsExporter;
+import dev.covey.master.cluster.OverviewEndpoints;
+import dev.covey.master.cluster.StatusEndpoint;
+import dev.covey.master.cluster.SystemEndpoints;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.membership.NodeCredentialIssuer;
-import dev.covey.master.cluster.FleetEndpoints;
+import dev.covey.master.elastic.LoadBalancerEndpoints;
 import dev.covey.master.instances.ImageEndpoints;
-import dev.covey.master.vpn.InboundEndpoints;
 import dev.covey.master.instances.InstanceConsoleEndpoints;
+import dev.covey.master.instances.InstanceDependencyEndpoints;
 import dev.covey.master.instances.InstanceEndpoints;
 import dev.covey.master.membership.JoinCommandFormatter;
 import dev.covey.master.membership.JoinEndpoint;
 import dev.covey.master.membership.JoinStringEndpoints;
-import dev.covey.master.membership.LeaveEndpoint;
-import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.elastic.LoadBalancerEndpoints;
-import dev.covey.master.administrators.LoginService;
-import dev.covey.master.notifications.MailEndpoints;
-import dev.covey.master.membership.MasterRoleEndpoints;
-import dev.covey.master.membership.MasterEndpoints;
-import dev.covey.master.membership.NodeEndpoints;
-import dev.covey.master.operations.OperationEndpoints;
-import dev.covey.master.cluster.OverviewEndpoints;
-import dev.covey.master.instances.InstanceDependencyEndpoints;
-import dev.covey.master.vpn.RouteEndpoints;
-import dev.covey.master.administrators.SessionEndpoints;
-import dev.covey.master.cluster.StatusEndpoint;
-import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
-import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
 import dev.covey.master.membership.LeadershipTransferHandler;
-import dev.covey.master.vpn.UserEndpoints;
-import dev.covey.master.notifications.WebhookEndpoints;
-import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.platform.api.LiveState;
-import dev.covey.master.recovery.EpochEndpoint;
-import dev.covey.master.cluster.MasterMetricsExporter;
-import dev.covey.master.cluster.SystemEndpoints;
-import dev.covey.master.platform.api.ConsoleAssetHandler;
-import dev.covey.master.backups.BackupTargetResolver;
-import dev.covey.master.backups.BackupLister;
-import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.addresses.DnsPublisher;
+import dev.covey.master.membership.LeaveEndpoint;
+import dev.covey.master.membership.MasterEndpoints;
+import dev.covey.master.membership.MasterRoleEndpoints;
+import dev.covey.master.membership.NodeCredentialIssuer;
+import dev.covey.master.membership.NodeEndpoints;
+import dev.covey.master.membership.SshConnectHandler;
+import dev.covey.master.membership.connectivity.DialBackProber;
 import dev.covey.master.notifications.EmailSender;
+import dev.covey.master.notifications.MailEndpoints;
+import dev.covey.master.notifications.WebhookEndpoints;
+import dev.covey.master.notifications.WebhookSender;
+import dev.covey.master.openstack.CloudEndpoints;
 import dev.covey.master.openstack.StackEffectHandler;
 import dev.covey.master.openstack.StackReconciler;
+import dev.covey.master.operations.ConfirmationEndpoints;
+import dev.covey.master.operations.OperationEndpoints;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.ApiRouter;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.ConsoleAssetHandler;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.OpenApiEndpoint;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.auth.FailedLoginAudit;
+import dev.covey.master.platform.auth.LoginThrottle;
+import dev.covey.master.platform.auth.PasswordHashingPool;
+import dev.covey.master.platform.auth.RequestAuthenticator;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.forwarding.MetricsMirror;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.recovery.EpochEndpoint;
+import dev.covey.master.vpn.InboundEndpoints;
+import dev.covey.master.vpn.RouteEndpoints;
+import dev.covey.master.vpn.UserEndpoints;
+import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
-import dev.covey.master.notifications.WebhookSender;
+import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
+import dev.covey.master.watch.WatchStreams;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.ResourceCache;
@@ -105,7 +105,8 @@ public final class MasterApi implements AutoCloseable {
      *
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
-    public MasterApi(ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+    public MasterApi(
+            ApiDependencies ports, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
         Wiring wiring = new Wiring(ports);
         ApiRouter router = wiring.door();
         Function<ApiRequest, ApiResponse> handler =
@@ -125,7 +126,9 @@ public final class MasterApi implements AutoCloseable {
     }
 
     private static Optional<EmbeddedHttpServer> listenLocally(
-            Path socket, Function<ApiRequest, ApiResponse> handler, ApiDependencies.Machine machine) {
+            Path socket,
+            Function<ApiRequest, ApiResponse> handler,
+            ApiDependencies.Machine machine) {
         try {
             return Optional.of(EmbeddedHttpServer.start(socket, handler, machine.tasks()));
         } catch (IOException e) {
@@ -184,14 +187,19 @@ public final class MasterApi implements AutoCloseable {
                             state.store().leadership(),
                             new ResourceViews(linkedClusters.sights()),
                             () -> X509Fingerprint.of(ports.trust().authorities().get().current()));
-            CommandRunner commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
+            CommandRunner commands =
+                    new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
             this.authenticator = new RequestAuthenticator(machine.time(), ports.trust().root());
             this.lists =
                     new ListHandler(
                             executor,
                             new WatchStreams(
-                                    state.store(), reader, live, linkedClusters.sights(), machine.clock()),
+                                    state.store(),
+                                    reader,
+                                    live,
+                                    linkedClusters.sights(),
+                                    machine.clock()),
                             authenticator);
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.exporter = new MasterMetricsExporter(reader, live);
@@ -213,7 +221,8 @@ public final class MasterApi implements AutoCloseable {
                             forwarder,
                             linkedClusters.forwarder(),
                             new ConsoleAssetHandler("/console/"));
-            return new ApiRouter(endpoints(), authenticator, reader, delegates, ports.machine().ids());
+            return new ApiRouter(
+                    endpoints(), authenticator, reader, delegates, ports.machine().ids());
         }
 
         List<ApiEndpoint> endpoints() {
@@ -221,11 +230,17 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new ClusterEndpoints(executor, lists).endpoints());
             StackEffectHandler clouds =
                     new StackEffectHandler(
-                            new StackReconciler(ports.machine().clock()), ports.trust().seals()::open);
+                            new StackReconciler(ports.machine().clock()),
+                            ports.trust().seals()::open);
             ElasticClusterHandler elastic =
-                    new ElasticClusterHandler(executor, ports.trust().seals(), clouds, ports.machine().ids());
+                    new ElasticClusterHandler(
+                            executor, ports.trust().seals(), clouds, ports.machine().ids());
             all.addAll(
-                    new FleetEndpoints(executor, linkedClusters.linking(executor), connecting(), elastic)
+                    new FleetEndpoints(
+                                    executor,
+                                    linkedClusters.linking(executor),
+                                    connecting(),
+                                    elastic)
                             .endpoints());
             all.addAll(mail().endpoints());
             all.addAll(webhook().endpoints());
@@ -248,7 +263,8 @@ public final class MasterApi implements AutoCloseable {
         }
 
         private SshConnectHandler connecting() {
-            return new SshConnectHandler(executor, ports.outside().provisioner(), ports.machine().ids());
+            return new SshConnectHandler(
+                    executor, ports.outside().provisioner(), ports.machine().ids());
         }
 
         private MailEndpoints mail() {
@@ -285,7 +301,8 @@ public final class MasterApi implements AutoCloseable {
                             machine.time(),
                             machine.ids());
             LeadershipTransferHandler transfer =
-                    new LeadershipTransferHandler(executor, live.quorum(), ports.trust().seals(), machine.ids());
+                    new LeadershipTransferHandler(
+                            executor, live.quorum(), ports.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new NodeEndpoints(executor, lists, connecting(), transfer).endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
@@ -296,13 +313,16 @@ public final class MasterApi implements AutoCloseable {
                             .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
             all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());
-            DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
+            DialBackProber dialBack =
+                    new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
             all.addAll(
                     new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids())
                             .endpoints());
             all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
             all.addAll(new ConfirmationEndpoints(executor, ports.trust().seals()).endpoints());
-            BackupLister files = new BackupLister(new BackupTargetResolver(machine.clock()), ports.trust().seals());
+            BackupLister files =
+                    new BackupLister(
+                            new BackupTargetResolver(machine.clock()), ports.trust().seals());
             all.addAll(
                     new BackupEndpoints(executor, files, ports.trust().seals(), machine.ids())
                             .endpoints());
@@ -325,7 +345,8 @@ public final class MasterApi implements AutoCloseable {
                             ports.state().store()::view,
                             trust.seals()::open,
                             machine.time(),
-                            new RoutingSnapshotCache(live.metrics(), machine.clock(), ports.self()));
+                            new RoutingSnapshotCache(
+                                    live.metrics(), machine.clock(), ports.self()));
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(
                     new InboundEndpoints(
@@ -336,7 +357,8 @@ public final class MasterApi implements AutoCloseable {
                                     ports.outside().probe())
                             .endpoints());
             all.addAll(new RouteEndpoints(executor, lists).endpoints());
-            all.addAll(new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
+            all.addAll(
+                    new UserEndpoints(executor, lists, trust.seals(), subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
             var relay =
                     new SubscriptionRelayEndpoints(
@@ -374,7 +396,8 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new LoadBalancerEndpoints(executor, lists).endpoints());
             all.addAll(new InstanceEndpoints(executor, lists, ports.trust().seals()).endpoints());
             all.addAll(
-                    new InstanceConsoleEndpoints(executor, ports.outside().broker(), ports.machine().ids())
+                    new InstanceConsoleEndpoints(
+                                    executor, ports.outside().broker(), ports.machine().ids())
                             .endpoints());
             return all;
         }

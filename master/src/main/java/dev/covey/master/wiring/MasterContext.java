@@ -1,11 +1,11 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.addresses.HostAddresses;
-import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.dispatch.MasterListSigner;
 import dev.covey.master.dispatch.NodeCertificateIssuer;
 import dev.covey.master.platform.command.SecretUnsealer;
-import dev.covey.master.dispatch.MasterListSigner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.quorum.QuorumMembership;
@@ -60,5 +60,6 @@ public record MasterContext(
     public record Timing(Clock clock, ClusterTime cluster) {}
 
     /** The operations that need the master keys. */
-    public record Secrets(SecretUnsealer unsealer, NodeCertificateIssuer issuer, MasterListSigner signer) {}
+    public record Secrets(
+            SecretUnsealer unsealer, NodeCertificateIssuer issuer, MasterListSigner signer) {}
 }

@@ -1,17 +1,20 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.elastic.InstanceLoadSource;
-import dev.covey.master.openstack.ServerCpuMonitor;
 import dev.covey.master.openstack.CloudConnectionMetrics;
-import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.openstack.ServerCpuMonitor;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.ScalingPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The load of instances, as workers and clouds report it. Thread-safe. */
-record MeasuredLoads(ClusterMetrics metrics, CloudConnectionMetrics connectionMetrics, ServerCpuMonitor serverCpu)
+record MeasuredLoads(
+        ClusterMetrics metrics,
+        CloudConnectionMetrics connectionMetrics,
+        ServerCpuMonitor serverCpu)
         implements InstanceLoadSource {
     @Override
     public List<Point> of(String place, String instance, ScalingPolicy.Metric metric) {
@@ -37,7 +40,9 @@ record MeasuredLoads(ClusterMetrics metrics, CloudConnectionMetrics connectionMe
                     .map(sample -> new Point(sample.at(), sample.usage()))
                     .toList();
         }
-        return connectionMetrics.of(cluster).stream().map(p -> new Point(p.at(), p.connections())).toList();
+        return connectionMetrics.of(cluster).stream()
+                .map(p -> new Point(p.at(), p.connections()))
+                .toList();
     }
 
     private List<Point> history(String node, Function<NodeMetrics, Optional<Double>> amount) {

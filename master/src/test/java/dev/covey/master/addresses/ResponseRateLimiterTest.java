@@ -20,6 +20,7 @@ class ResponseRateLimiterTest {
                         .filter(ResponseRateLimiter.Due.ANSWER::equals)
                         .count();
         assertThat(answered).isEqualTo(ResponseRateLimiter.MAX_IN_TOTAL);
-        assertThat(limiter.due(InetAddress.ofLiteral("192.0.2.1"))).isEqualTo(ResponseRateLimiter.Due.HINT);
+        assertThat(limiter.due(InetAddress.ofLiteral("192.0.2.1")))
+                .isEqualTo(ResponseRateLimiter.Due.HINT);
     }
 }

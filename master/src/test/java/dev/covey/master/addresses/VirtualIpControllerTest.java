@@ -1,6 +1,5 @@
 package dev.covey.master.addresses;
 
-import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.EventSpec;
@@ -10,6 +9,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.VirtualIp;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;

@@ -71,7 +71,10 @@ class VirtualIpHolderTest {
 
     @Test
     void theKernelEndsATenureBeforeTheNextOneBegins() {
-        Duration longest = VirtualIpHolder.STEP.plus(VirtualIpHolder.LIFETIME).plus(VirtualIpHolder.KERNEL_DELAY);
+        Duration longest =
+                VirtualIpHolder.STEP
+                        .plus(VirtualIpHolder.LIFETIME)
+                        .plus(VirtualIpHolder.KERNEL_DELAY);
         assertThat(longest).isLessThan(VirtualIpHolder.TAKEOVER);
     }
 

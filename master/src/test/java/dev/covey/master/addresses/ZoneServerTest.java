@@ -12,18 +12,18 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.SeededIdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.task.TaskRunner;
@@ -205,7 +205,9 @@ class ZoneServerTest {
                 bytes += answer.getLength();
             }
         } catch (SocketTimeoutException e) {
-            assertThat(answered).as("in one second").isLessThanOrEqualTo(2 * ResponseRateLimiter.MOST);
+            assertThat(answered)
+                    .as("in one second")
+                    .isLessThanOrEqualTo(2 * ResponseRateLimiter.MOST);
             assertThat(bytes).isLessThan(answered * 200 + 1);
         }
         assertThat(ask(ZONE, org.xbill.DNS.Type.A, true).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -1,11 +1,11 @@
 package dev.covey.master.backups;
 
-import dev.covey.runtime.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.TestPrograms;
 import dev.covey.master.backups.BackupTarget.Stored;
+import dev.covey.runtime.time.Clock;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,13 +3,13 @@ package dev.covey.master.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.wiring.StubQuorum;
-import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.membership.JobDescriptor;
 import dev.covey.master.operations.OperationsController;
 import dev.covey.master.platform.auth.KeyChange;
-import dev.covey.master.membership.JobDescriptor;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.wiring.StubQuorum;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.SealedSecret;
@@ -40,11 +40,15 @@ final class RotationTest {
     private int pauses;
 
     private void begin(String type, Map<String, String> more) {
-        RotationDependencies dependencies = new RotationDependencies(nodes.commands(), new StubQuorum("m1"), bench.clock, this::pause);
+        RotationDependencies dependencies =
+                new RotationDependencies(
+                        nodes.commands(), new StubQuorum("m1"), bench.clock, this::pause);
         jobs[0] = new KeyRotation(dependencies);
         jobs[1] =
                 new AuthorityRotation(
-                        dependencies, new SuccessorCaFactory(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
+                        dependencies,
+                        new SuccessorCaFactory(
+                                nodes::issuing, seals(), bench.clock, nodes.ids::secret));
         Map<String, String> parameters = new TreeMap<>(more);
         parameters.put(StartRotation.FROM, X509Fingerprint.of(nodes.issuing().certificate()));
         bench.seed.create("o", OperationSpec.of(type, "all", "admin:anna", parameters));

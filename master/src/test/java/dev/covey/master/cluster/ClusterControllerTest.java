@@ -9,16 +9,16 @@ import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.control.EngineFixture;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -58,7 +58,9 @@ class ClusterControllerTest {
                                 id ->
                                         new QuorumMember(
                                                 PeerSpec.of(id, new HostPort("h", 1)),
-                                                voters.contains(id) ? VotingRole.VOTER : VotingRole.LEARNER,
+                                                voters.contains(id)
+                                                        ? VotingRole.VOTER
+                                                        : VotingRole.LEARNER,
                                                 false,
                                                 OptionalLong.empty(),
                                                 Optional.empty()))
@@ -199,7 +201,8 @@ class ClusterControllerTest {
     void a_backup_that_failed_and_one_that_is_missing_for_long_are_warned_of() {
         Instant since = bench.clock.instant();
         BackupSchedule daily =
-                new BackupSchedule(since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
+                new BackupSchedule(
+                        since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "/b", "x", Map.of()));
         bench.seed.status(

@@ -3,21 +3,21 @@ package dev.covey.master.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.AccessRole;
-import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.SeededIdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreTransaction;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,9 @@ class PruningControllerTest {
 
     private void event(Instant at) {
         EventSpec event = new EventSpec(EventSpec.Severity.NOTICE, "test", "", "a test");
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).event(TimeOrderedIds.id(at, ids), at, event));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view())
+                        .event(TimeOrderedIds.id(at, ids), at, event));
     }
 
     @Test
@@ -61,7 +63,8 @@ class PruningControllerTest {
             TransactionBuilder line = audit(bench.clock.instant());
             var written =
                     bench.store.commit(
-                            StoreTransaction.of(line.conditions(), line.changes(), "ada", "a test"));
+                            StoreTransaction.of(
+                                    line.conditions(), line.changes(), "ada", "a test"));
             bench.pass(Duration.ofMinutes(1));
             bench.cluster.release();
             assertThat(written).isDone();
@@ -89,7 +92,8 @@ class PruningControllerTest {
 
     private TransactionBuilder audit(Instant at) {
         AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
-        return new TransactionBuilder(bench.store.view()).audit(TimeOrderedIds.id(at, ids), at, line);
+        return new TransactionBuilder(bench.store.view())
+                .audit(TimeOrderedIds.id(at, ids), at, line);
     }
 
     @Test
@@ -97,9 +101,11 @@ class PruningControllerTest {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
         bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
         bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
-        bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
+        bench.seed.create(
+                "j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
         bench.pass(Duration.ofMinutes(3));
         assertThat(bench.resources().get(Type.SESSION, "s")).isEmpty();
         assertThat(bench.resources().get(Type.TOKEN, "t")).isPresent();

@@ -5,18 +5,18 @@ import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.FakeClock;
@@ -89,7 +89,11 @@ final class DispatchFixture {
                                                 .build()),
                         content -> new byte[] {1});
         return new AgentDispatcher(
-                new AgentDispatcher.TermInfo(epoch, "m1"), dependencies, new SeededIdGenerator(1), () -> {}, awake::add);
+                new AgentDispatcher.TermInfo(epoch, "m1"),
+                dependencies,
+                new SeededIdGenerator(1),
+                () -> {},
+                awake::add);
     }
 
     DispatchFixture activeUser(String id, long number, String... routes) {
@@ -136,7 +140,8 @@ final class DispatchFixture {
 
     /** The hash of an inbound as its node is told of it. */
     SetHash hashOf(String inbound, String node) {
-        AssignmentCatalog catalog = new AssignmentCatalog((row, secret) -> ResourceSeeder.open(secret));
+        AssignmentCatalog catalog =
+                new AssignmentCatalog((row, secret) -> ResourceSeeder.open(secret));
         Key key = new Key(Kind.INBOUND, inbound);
         catalog.loadItems(new Resources(store.view()));
         return catalog.node(node).hash(key.toString());

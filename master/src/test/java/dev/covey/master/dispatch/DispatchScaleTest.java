@@ -22,7 +22,9 @@ class DispatchScaleTest {
     private void seed() {
         bench.seed.route("a").route("b");
         for (int n = 0; n < NODES; n++) {
-            bench.seed.node("n" + n, NodeRole.WORKER).inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
+            bench.seed
+                    .node("n" + n, NodeRole.WORKER)
+                    .inbound("i" + n, "n" + n, n % 2 == 0 ? "a" : "b");
         }
         bench.activeUsers(1, USERS, n -> n % 3 == 0 ? new String[] {"a"} : new String[0]);
     }

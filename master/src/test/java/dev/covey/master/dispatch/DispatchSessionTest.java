@@ -3,8 +3,8 @@ package dev.covey.master.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.wire.v1.AskFull;

@@ -157,7 +157,8 @@ class DispatchTakeoverTest {
                                 List.of(),
                                 List.of(
                                         new RowMutation.Put(
-                                                UsageCounter.row(1), Json.bytes(new UsageCounter(1, 2, 3)))),
+                                                UsageCounter.row(1),
+                                                Json.bytes(new UsageCounter(1, 2, 3)))),
                                 "test",
                                 "a counter"))
                 .toCompletableFuture()

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.covey.master.certificates.ClusterTrust;
 import dev.covey.master.certificates.ClusterTrust.Anchor;
-import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.certificates.ObservedCertificates;
+import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.SeededIdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Held;
@@ -29,7 +29,8 @@ final class DispatchTrustTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     private final SeededIdGenerator ids = new SeededIdGenerator(5);
-    private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, ids::secret);
+    private final CertificateAuthority authority =
+            CertificateAuthority.create("c1", NOW, ids::secret);
     private final DispatchFixture bench = new DispatchFixture();
     private final FakeAgent agent = bench.agent("w1").register();
 
@@ -48,7 +49,8 @@ final class DispatchTrustTest {
 
     private Held held(String node) {
         CertificateTemplate order =
-                CertificateTemplate.node("c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
+                CertificateTemplate.node(
+                        "c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
         return Held.newBuilder()
                 .addCertificates(
                         ByteString.copyFrom(
@@ -79,7 +81,9 @@ final class DispatchTrustTest {
         aSecondLater();
         bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(change.key()));
         aSecondLater();
-        assertThat(told()).extracting(Trust::getReplaceKey).containsExactly(ResourceSeeder.pin("w1"), "");
+        assertThat(told())
+                .extracting(Trust::getReplaceKey)
+                .containsExactly(ResourceSeeder.pin("w1"), "");
     }
 
     @Test

@@ -9,8 +9,8 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.UsageBatch;
@@ -183,7 +183,8 @@ class DispatchUsageTest {
         registered("w1").usage("e1", 1, 1, 1001);
         bench.pass(FLUSH);
 
-        assertThat(UsageCounter.of(bench.store.view(), 1)).isEqualTo(new UsageCounter(0, 1001, 1501));
+        assertThat(UsageCounter.of(bench.store.view(), 1))
+                .isEqualTo(new UsageCounter(0, 1001, 1501));
     }
 
     @Test

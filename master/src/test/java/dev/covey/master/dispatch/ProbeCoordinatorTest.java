@@ -7,11 +7,11 @@ import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.ProbeVerdict;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.FromAgent;

@@ -11,8 +11,8 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -77,7 +77,8 @@ final class ElasticControllerTest {
         web.pass(60);
         assertThat(web.running("one")).isEqualTo(2);
         assertThat(web.state().status().why()).isEqualTo("0 of 2 instances are updated.");
-        web.bench.seed.commit(new TransactionBuilder(web.bench.store.view()).delete(web.instances().getFirst()));
+        web.bench.seed.commit(
+                new TransactionBuilder(web.bench.store.view()).delete(web.instances().getFirst()));
         web.pass(60);
         assertThat(web.running("two")).isEqualTo(1);
     }

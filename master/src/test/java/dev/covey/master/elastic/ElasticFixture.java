@@ -1,13 +1,13 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.master.instances.FailureHistoryController;
-import dev.covey.master.instances.InstancesController;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedBalancer.Health;
+import dev.covey.master.instances.FailureHistoryController;
+import dev.covey.master.instances.InstancesController;
 import dev.covey.master.instances.ObservedInstance;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ContainerSpec;
@@ -21,12 +21,12 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -116,7 +116,8 @@ final class ElasticFixture {
     }
 
     private void put(RowMutation mutation) {
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
     }
 
     /** Makes the cluster. */
@@ -190,7 +191,8 @@ final class ElasticFixture {
                         was.entrance(),
                         was.rollout());
         bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+                new TransactionBuilder(bench.store.view())
+                        .update(cluster, new ElasticClusterSpec(now)));
     }
 
     /** Has it made of another image. */
@@ -205,7 +207,8 @@ final class ElasticFixture {
                         image,
                         rollout);
         bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(now)));
+                new TransactionBuilder(bench.store.view())
+                        .update(cluster, new ElasticClusterSpec(now)));
     }
 
     private static ElasticSpec spec(

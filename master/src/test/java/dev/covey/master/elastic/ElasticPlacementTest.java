@@ -59,7 +59,11 @@ final class ElasticPlacementTest {
             List<String> zones = random.ints(2 + seed % 5, 0, 3).mapToObj(z -> "z" + z).toList();
             Rollout rollout =
                     new Rollout(Mode.ROLLING, seed % 3, 0, 0, seed % 3 == 1 ? 0 : 1, false);
-            ElasticFixture web = new ElasticFixture(zones.size()).zones(zones).with(2, 2, "one", rollout).pass(3);
+            ElasticFixture web =
+                    new ElasticFixture(zones.size())
+                            .zones(zones)
+                            .with(2, 2, "one", rollout)
+                            .pass(3);
             assertSpread(web, zones, seed);
             web.resize(9);
             assertSpread(web.pass(3), zones, seed);

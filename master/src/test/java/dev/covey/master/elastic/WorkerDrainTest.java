@@ -27,7 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** What becomes of load balancers and bastions when their worker is drained. */
 final class WorkerDrainTest {
 
-    private final ElasticFixture web = new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
+    private final ElasticFixture web =
+            new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
 
     @Test
     void aBalancerIsWithdrawnThenClosedAndComesBackOnResume() {
@@ -122,7 +123,8 @@ final class WorkerDrainTest {
     }
 
     private void checkRemovable(String node) {
-        DeleteNode.checkEmpty(web.bench.resources(), web.bench.resources().require(Type.NODE, node));
+        DeleteNode.checkEmpty(
+                web.bench.resources(), web.bench.resources().require(Type.NODE, node));
     }
 
     private void set(String node, Availability availability) {

@@ -28,7 +28,8 @@ final class HostileClusterTest {
             new RemoteClient(clock, Thread::startVirtualThread, Duration.ofSeconds(2));
 
     private Problem refusal(HostileServer server, String digest) {
-        RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), digest, TOKEN);
+        RemoteClusterAccess access =
+                new RemoteClusterAccess(List.of(server.address()), digest, TOKEN);
         ProblemException refused =
                 catchThrowableOfType(ProblemException.class, () -> client.fetchStatus(access));
         assertThat(refused.problem().message()).doesNotContain(TOKEN);
@@ -123,7 +124,9 @@ final class HostileClusterTest {
                 new HostileServer(
                         papers, HostileServer.text(nonsense.formatted(body.length(), body)))) {
             LinkedClusterSnapshot snapshot =
-                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN));
+                    client.fetchStatus(
+                            new RemoteClusterAccess(
+                                    List.of(server.address()), papers.digest(), TOKEN));
             assertThat(snapshot.name()).hasSizeLessThan(400);
             assertThat(snapshot.status().why()).isEqualTo("a [2Jb");
             assertThat(server.heard).singleElement().asString().contains("Bearer " + TOKEN);
@@ -151,8 +154,10 @@ final class HostileClusterTest {
     @Test
     void aWriteWhoseAnswerIsLostIsUnknownAndWasSentUnderOneId() {
         try (HostileServer server = new HostileServer(papers, _ -> {})) {
-            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
-            RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
+            RemoteClusterAccess access =
+                    new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
+            RemoteRequest write =
+                    new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
             ProblemException refused =
                     catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
             assertThat(refused.problem()).isEqualTo(new Problem.Unknown("request-7"));

@@ -1,15 +1,15 @@
 package dev.covey.master.fleet;
 
 import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,7 +22,9 @@ public record ServerCertificates(String cluster, MasterKeys keys, InstantSource 
     /** Of a cluster that is just made. */
     public static ServerCertificates make(String cluster, InstantSource time) {
         return new ServerCertificates(
-                cluster, MasterKeys.generate(cluster, time.instant(), IdGenerator.secure()::secret), time);
+                cluster,
+                MasterKeys.generate(cluster, time.instant(), IdGenerator.secure()::secret),
+                time);
     }
 
     /** By which others know the cluster. */
@@ -42,7 +44,8 @@ public record ServerCertificates(String cluster, MasterKeys keys, InstantSource 
                         Duration.ofHours(1));
         var chain = keys.authority().issue(order, time.instant(), IdGenerator.secure()::secret);
         return TlsContexts.context(
-                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
+                new ReloadingKeyManager(
+                        new ReloadableCredentials(new TlsCredentials(key.privateKey(), chain))),
                 new PinnedTrustManager("", time));
     }
 }

@@ -2,8 +2,8 @@ package dev.covey.master.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.ContainerSpec;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -12,10 +12,10 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.NodeRole;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.EngineFixture;
@@ -92,7 +92,8 @@ final class InstancesControllerTest {
     }
 
     private void put(RowMutation mutation) {
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) mutation));
         bench.settle();
     }
 

@@ -9,12 +9,12 @@ import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NodeRole;
 import dev.covey.model.SegmentSpec;
 import dev.covey.model.SegmentSpec.Neighbour;
 import dev.covey.model.SegmentSpec.Peer;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -40,7 +40,8 @@ final class NetworkControllerTest {
         bench.seed.node(id, NodeRole.WORKER);
         var capacity = new ObservedNode.Capacity(1, 1, 1, true, true, false, key(id));
         var observed = new ObservedNode("1", List.of(), Optional.of(capacity));
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view()).put((RowMutation.Put) observed.put(id)));
     }
 
     private static String key(String worker) {

@@ -1,8 +1,8 @@
 package dev.covey.master.membership;
 
 import dev.covey.model.HostPort;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;

@@ -1,7 +1,7 @@
 package dev.covey.master.membership;
 
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import java.util.List;
 
 /** What the controller knows of a job; it is carried out by the test. */

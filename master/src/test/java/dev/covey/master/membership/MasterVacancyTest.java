@@ -3,15 +3,15 @@ package dev.covey.master.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryStore;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.covey.master.membership;
 
-import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeLiveness;
@@ -8,10 +7,11 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
@@ -199,7 +199,8 @@ class MembershipControllerTest {
     }
 
     private TransactionBuilder report(ObservedNode node) {
-        return new TransactionBuilder(bench.store.view()).put(ObservedNode.row("w1"), content(node));
+        return new TransactionBuilder(bench.store.view())
+                .put(ObservedNode.row("w1"), content(node));
     }
 
     private static byte[] content(ObservedNode node) {

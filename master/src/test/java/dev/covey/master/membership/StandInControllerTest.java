@@ -3,10 +3,10 @@ package dev.covey.master.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import java.time.Duration;

@@ -2,15 +2,15 @@ package dev.covey.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.operations.OperationsController;
+import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OperationSpec;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.SeededIdGenerator;
@@ -30,12 +30,16 @@ final class StandInJobTest {
     private final EngineFixture bench =
             new EngineFixture(
                     new OperationsController(
-                            new JobRegistry(List.of(new JobDescriptor(OperationSpec.MASTER_STAND_IN)))));
+                            new JobRegistry(
+                                    List.of(new JobDescriptor(OperationSpec.MASTER_STAND_IN)))));
     private State lost = State.LOST;
 
     @BeforeEach
     void begin() {
-        bench.seed.node("m1", NodeRole.MASTER).node("m2", NodeRole.MASTER).node("w1", NodeRole.WORKER);
+        bench.seed
+                .node("m1", NodeRole.MASTER)
+                .node("m2", NodeRole.MASTER)
+                .node("w1", NodeRole.WORKER);
         group.seats.put("m2", VotingRole.VOTER);
         is("w1", State.READY);
         is("m2", State.LOST);
@@ -76,7 +80,10 @@ final class StandInJobTest {
                 SwapJob.standIn(
                         new SwapJob.Dependencies(
                                 new CommandRunner(
-                                        bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache()),
+                                        bench.store,
+                                        bench.clock,
+                                        new SeededIdGenerator(2),
+                                        new ResourceCache()),
                                 group,
                                 new ClusterMetrics(),
                                 bench.clock,

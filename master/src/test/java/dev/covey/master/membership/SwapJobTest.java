@@ -3,15 +3,15 @@ package dev.covey.master.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.operations.OperationsController;
+import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.SeededIdGenerator;
@@ -42,7 +42,9 @@ final class SwapJobTest {
 
     @BeforeEach
     void begin() {
-        CommandRunner commands = new CommandRunner(bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
+        CommandRunner commands =
+                new CommandRunner(
+                        bench.store, bench.clock, new SeededIdGenerator(2), new ResourceCache());
         jobs[0] =
                 new JobRegistry(
                         List.of(

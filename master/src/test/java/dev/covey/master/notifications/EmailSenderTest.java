@@ -10,8 +10,8 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -60,7 +60,8 @@ final class EmailSenderTest {
                         "x",
                         "The code:",
                         Optional.of(new EmailMessage.Code("row", code)));
-        return new EmailSender((_, secret) -> ResourceSeeder.open(secret), tasks, bound).send(cluster(), message);
+        return new EmailSender((_, secret) -> ResourceSeeder.open(secret), tasks, bound)
+                .send(cluster(), message);
     }
 
     @Test

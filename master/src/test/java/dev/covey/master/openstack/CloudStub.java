@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An OpenStack in memory, as much as {@link StackReconciler} needs of Keystone, Heat, Octavia, Nova, Glance
- * and Neutron. A stack is busy for two looks after each change. Servers of images named {@code
- * *-bad} fail. Safe for use by many threads.
+ * An OpenStack in memory, as much as {@link StackReconciler} needs of Keystone, Heat, Octavia,
+ * Nova, Glance and Neutron. A stack is busy for two looks after each change. Servers of images
+ * named {@code *-bad} fail. Safe for use by many threads.
  */
 public final class CloudStub implements AutoCloseable {
 
@@ -85,7 +85,8 @@ public final class CloudStub implements AutoCloseable {
 
     /** One with this password. */
     public CloudCredentials login(String password) {
-        return new CloudCredentials(url + "/identity", "", "demo", "Default", "demo", password, authorities);
+        return new CloudCredentials(
+                url + "/identity", "", "demo", "Default", "demo", password, authorities);
     }
 
     /** What was asked so far, such as {@code POST /heat/stacks}. */

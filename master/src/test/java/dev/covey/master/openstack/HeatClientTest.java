@@ -9,9 +9,9 @@ import static dev.covey.master.openstack.TestStacks.server;
 import static dev.covey.master.openstack.TestStacks.serverOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.openstack.DesiredStack.Server;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.openstack.DesiredStack.Server;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
@@ -77,7 +77,8 @@ class HeatClientTest {
     }
 
     private void deleteByHand(String path) {
-        OpenStackResponse response = cloud().ask(OpenStackService.OCTAVIA, "DELETE", path, Optional.empty());
+        OpenStackResponse response =
+                cloud().ask(OpenStackService.OCTAVIA, "DELETE", path, Optional.empty());
         assertThat(response.isSuccess()).as(response.toString()).isTrue();
     }
 
@@ -94,10 +95,17 @@ class HeatClientTest {
     /** What the cloud holds; only the lab's tells. */
     private Optional<JsonNode> all() {
         OpenStackSession session = cloud();
-        URI compute = URI.create(session.keystone().token(credentials).catalogue().url(OpenStackService.NOVA, ""));
+        URI compute =
+                URI.create(
+                        session.keystone()
+                                .token(credentials)
+                                .catalogue()
+                                .url(OpenStackService.NOVA, ""));
         HttpRequest question = HttpRequest.newBuilder(compute.resolve("/_dump")).build();
         OpenStackResponse dump = session.client().send("the cloud", question, "");
-        return Optional.of(dump).filter(OpenStackResponse::isSuccess).map(d -> Json.readTree(d.body()));
+        return Optional.of(dump)
+                .filter(OpenStackResponse::isSuccess)
+                .map(d -> Json.readTree(d.body()));
     }
 
     /** What of it the cloud still holds. */

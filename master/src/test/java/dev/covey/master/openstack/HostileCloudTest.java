@@ -117,7 +117,9 @@ class HostileCloudTest {
     void aCloudWithAnAuthorityOfItsOwnIsBelievedByItAlone() {
         try (CloudStub own = new CloudStub(PrivateCa.make())) {
             CloudCredentials known = own.login();
-            CloudCredentials unknown = new CloudCredentials(known.authUrl(), "", "demo", "Default", "demo", "right", "");
+            CloudCredentials unknown =
+                    new CloudCredentials(
+                            known.authUrl(), "", "demo", "Default", "demo", "right", "");
             assertThatThrownBy(() -> settle(unknown)).hasMessageContaining("certificat");
             settle(known);
             assertThat(own.stacks()).containsExactly("web");
@@ -129,7 +131,8 @@ class HostileCloudTest {
         cloud.close();
         assertThatThrownBy(() -> settle(cloud.login()))
                 .hasMessageContaining("the connection failed");
-        CloudCredentials noUrl = new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");
+        CloudCredentials noUrl =
+                new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");
         assertThatThrownBy(() -> settle(noUrl)).hasMessageContaining("not an HTTP URL");
     }
 }

@@ -7,10 +7,10 @@ import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -27,7 +27,8 @@ record PrivateCa(String pem, SSLContext server) {
 
     static PrivateCa make() {
         Clock clock = Clock.system();
-        CertificateAuthority authority = CertificateAuthority.create("cloud", clock.instant(), IdGenerator.secure()::secret);
+        CertificateAuthority authority =
+                CertificateAuthority.create("cloud", clock.instant(), IdGenerator.secure()::secret);
         P256Key key = P256Key.generate();
         CertificateTemplate order =
                 new CertificateTemplate(
@@ -36,7 +37,8 @@ record PrivateCa(String pem, SSLContext server) {
                         Set.of(),
                         Set.of("127.0.0.1"),
                         Duration.ofDays(1));
-        var certificate = authority.issue(order, clock.instant(), IdGenerator.secure()::secret).getFirst();
+        var certificate =
+                authority.issue(order, clock.instant(), IdGenerator.secure()::secret).getFirst();
         TlsCredentials shown = new TlsCredentials(key.privateKey(), List.of(certificate));
         TrustBundle known = new TrustBundle(List.of(authority.certificate()));
         return new PrivateCa(

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 final class ServerCpuMonitorTest {
-    private static final DesiredStack ORDER = TestStacks.order("web", TestStacks.server("a", "app-v1"));
+    private static final DesiredStack ORDER =
+            TestStacks.order("web", TestStacks.server("a", "app-v1"));
     private static final String MEASURES =
             "GET /gnocchi/v1/resource/generic/stack-.-s_a/metric/cpu/measures";
 
@@ -120,7 +121,8 @@ final class ServerCpuMonitorTest {
 
     @Test
     void theUserDataNeverChangesBecauseHeatWouldReplaceAllServersAtOnce() {
-        assertThat(Sha256Digests.hex(CpuReporter.addTo("#cloud-config\n"))).startsWith("841f87103bb9ca55");
+        assertThat(Sha256Digests.hex(CpuReporter.addTo("#cloud-config\n")))
+                .startsWith("841f87103bb9ca55");
         assertThat(CpuReporter.addTo("{\"ignition\": {}}")).isEqualTo("{\"ignition\": {}}");
         assertThat(CpuReporter.addTo("#".repeat(33_000)))
                 .hasSizeLessThan(LaunchSettings.MAX_USER_DATA);

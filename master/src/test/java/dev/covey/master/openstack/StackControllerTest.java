@@ -2,14 +2,14 @@ package dev.covey.master.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.platform.metrics.NoHeartbeats;
 import dev.covey.master.elastic.ElasticController;
 import dev.covey.master.elastic.InstanceLoadSource;
-import dev.covey.master.instances.InstancesController;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.elastic.state.ObservedStack.Server;
+import dev.covey.master.instances.InstancesController;
+import dev.covey.master.platform.metrics.NoHeartbeats;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ClusterSpec;
@@ -20,11 +20,11 @@ import dev.covey.model.ElasticSpec.ListenerSpec;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.LaunchSettings;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
-import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
@@ -76,7 +76,10 @@ class StackControllerTest {
     private List<InstanceLoadSource.Point> heard() {
         double each = connections / Math.max(1, state().answering());
         return IntStream.range(0, 120)
-                .mapToObj(i -> new InstanceLoadSource.Point(bench.clock.instant().minusSeconds(5L * i), each))
+                .mapToObj(
+                        i ->
+                                new InstanceLoadSource.Point(
+                                        bench.clock.instant().minusSeconds(5L * i), each))
                 .toList();
     }
 
@@ -166,7 +169,8 @@ class StackControllerTest {
         ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
         ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.entrance(), was.rollout());
         bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
+                new TransactionBuilder(bench.store.view())
+                        .update(cluster, new ElasticClusterSpec(next)));
         connections = 250;
         pass(Duration.ofMinutes(2));
         assertThat(state().answering()).isEqualTo(5);

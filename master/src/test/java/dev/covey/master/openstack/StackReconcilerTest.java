@@ -87,8 +87,10 @@ class StackReconcilerTest {
         DesiredStack drained =
                 order("web", leaving(server("a-1", "app-v1")), server("a-2", "app-v1"));
         StackReconciler other = new StackReconciler(clock);
-        assertThat(other.reconcile(cloud.login(), ORDER, () -> {}).state()).isEqualTo(State.SETTLED);
-        assertThat(other.reconcile(cloud.login(), drained, () -> {}).state()).isEqualTo(State.COMING);
+        assertThat(other.reconcile(cloud.login(), ORDER, () -> {}).state())
+                .isEqualTo(State.SETTLED);
+        assertThat(other.reconcile(cloud.login(), drained, () -> {}).state())
+                .isEqualTo(State.COMING);
         assertThat(decided(drained).state()).isEqualTo(State.SETTLED);
         assertThat(changes()).containsExactly("POST /heat/stacks", "PUT /heat/stacks/web");
     }
@@ -124,7 +126,8 @@ class StackReconcilerTest {
 
     @Test
     void whoMayOrderNoStacksWithAnApplicationCredentialIsToldWhatHelps() {
-        CloudCredentials credentials = new CloudCredentials(cloud.login().authUrl(), "", "its id", "", "", "right", "");
+        CloudCredentials credentials =
+                new CloudCredentials(cloud.login().authUrl(), "", "its id", "", "", "right", "");
         cloud.refuse("POST /heat", 403, "Access was denied to this resource.");
         assertThat(stacks.reconcile(credentials, ORDER, () -> {}).why())
                 .contains("denied", "Log in with a user name and password");
@@ -164,7 +167,8 @@ class StackReconcilerTest {
         decided(ORDER);
         String stranger = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
         DesiredStack other =
-                new DesiredStack("web", stranger, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
+                new DesiredStack(
+                        "web", stranger, ORDER.entrance(), ORDER.servers(), ORDER.bastion());
         assertThatThrownBy(() -> settle(other)).hasMessageContaining("Choose another name");
         assertThat(stacks.remove(cloud.login(), "web", stranger, () -> {})).isTrue();
         assertThat(cloud.stacks()).containsExactly("web");
@@ -249,9 +253,12 @@ class StackReconcilerTest {
     @Test
     void theOfferHasNamesAndIds() {
         ProjectInventory inventory = stacks.inventory(cloud.login());
-        assertThat(inventory.images()).contains(new ProjectInventory.Item("id-of-app-v1", "app-v1"));
+        assertThat(inventory.images())
+                .contains(new ProjectInventory.Item("id-of-app-v1", "app-v1"));
         assertThat(inventory.flavors()).extracting(ProjectInventory.Item::name).contains("small");
-        assertThat(inventory.networks()).extracting(ProjectInventory.Item::name).contains("backend");
+        assertThat(inventory.networks())
+                .extracting(ProjectInventory.Item::name)
+                .contains("backend");
         assertThat(inventory.keypairs()).containsExactly(new ProjectInventory.Item("lab", "lab"));
     }
 }

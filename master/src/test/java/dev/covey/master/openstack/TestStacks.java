@@ -1,9 +1,9 @@
 package dev.covey.master.openstack;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.openstack.DesiredStack.Server;
-import dev.covey.master.elastic.state.ObservedStack;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +17,8 @@ final class TestStacks {
 
     static DesiredStack order(String name, Server... servers) {
         ListenerConfig config =
-                new ListenerConfig("backend", "public", "example.test", "", 80, 8080, true, "/healthz");
+                new ListenerConfig(
+                        "backend", "public", "example.test", "", 80, 8080, true, "/healthz");
         return new DesiredStack(name, OWNER, config, List.of(servers), Optional.empty());
     }
 

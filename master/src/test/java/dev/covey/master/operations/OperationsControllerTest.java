@@ -1,11 +1,11 @@
 package dev.covey.master.operations;
 
-import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.platform.operations.JobRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.notifications.MailEffect;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -13,8 +13,8 @@ import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.control.EffectScope;
+import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.util.List;
@@ -156,7 +156,8 @@ class OperationsControllerTest {
         bench.seed.create("p", OperationSpec.of("single", "x", "a", Map.of()));
         bench.settle();
         bench.reign();
-        OperationStatus other = bench.resources().require(Type.OPERATION, "p").status().orElseThrow();
+        OperationStatus other =
+                bench.resources().require(Type.OPERATION, "p").status().orElseThrow();
         assertThat(other.state()).isEqualTo(State.FAILED);
         assertThat(other.log().getLast()).contains("active master changed");
         assertThat(bench.started).hasSize(4);
@@ -192,7 +193,8 @@ class OperationsControllerTest {
     }
 
     private void startWithCode(int letters) {
-        ConfirmationCode code = ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code =
+                ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "x", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();
@@ -240,7 +242,8 @@ class OperationsControllerTest {
     @Test
     void a_code_is_mailed_once_and_again_only_if_nobody_knows_what_became_of_it() {
         bench.seed.cluster("c").mail("c", "ops@example.org");
-        ConfirmationCode code = ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
+        ConfirmationCode code =
+                ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
         OperationSpec spec = OperationSpec.of("resumable", "a to b", "admin:a", Map.of());
         bench.seed.create("o", spec.with(code));
         bench.settle();

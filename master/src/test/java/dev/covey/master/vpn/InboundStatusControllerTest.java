@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InboundStatus.State;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
@@ -35,7 +35,8 @@ class InboundStatusControllerTest {
     private void report(long generation, boolean active, String why) {
         ObservedInbound row = new ObservedInbound("w1", generation, active, why);
         bench.seed.commit(
-                new TransactionBuilder(bench.store.view()).put(ObservedInbound.row("i1"), Json.bytes(row)));
+                new TransactionBuilder(bench.store.view())
+                        .put(ObservedInbound.row("i1"), Json.bytes(row)));
         bench.settle();
     }
 

@@ -92,7 +92,8 @@ final class AccessTest {
     @Test
     void aViewerLooksAndChangesNothing() {
         TestApiClient.Answer login = login("victor", ApiFixture.PASSWORD);
-        TestApiClient viewer = browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
+        TestApiClient viewer =
+                browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
         root.post(USERS, "{\"name\":\"ann\"}");
         assertThat(viewer.get(USERS).status()).isEqualTo(200);
         assertThat(viewer.get("/v1/clusters/self/nodes").status()).isEqualTo(200);
@@ -195,7 +196,8 @@ final class AccessTest {
 
     @Test
     void whoClaimsToBeAMasterNeedsAMastersCertificate() {
-        TestApiClient.Answer claimed = nobody.with("Covey-Actor", "admin%3Aanna;role=admin").get(USERS);
+        TestApiClient.Answer claimed =
+                nobody.with("Covey-Actor", "admin%3Aanna;role=admin").get(USERS);
         assertThat(claimed.status()).isEqualTo(403);
         assertThat(claimed.code()).isEqualTo("not_a_master");
         TestApiClient.Answer login =

@@ -1,25 +1,25 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.addresses.HostAddresses;
-import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.cluster.PackageSource;
+import dev.covey.master.instances.NodeRequestBroker;
+import dev.covey.master.membership.ServerProvisioner;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.membership.ServerProvisioner;
-import dev.covey.master.vpn.SiteProbe;
-import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.cluster.PackageSource;
+import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.instances.NodeRequestBroker;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.vpn.SiteProbe;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
-import dev.covey.model.ResourceMeta;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.AccessRole;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
@@ -27,9 +27,9 @@ import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -63,7 +63,8 @@ public final class ApiFixture implements AutoCloseable {
     /** The password of the administrator {@code anna}. */
     public static final String PASSWORD = "correct horse battery";
 
-    private static final PasswordHasher PASSWORDS = new PasswordHasher(IdGenerator.secure()::secret);
+    private static final PasswordHasher PASSWORDS =
+            new PasswordHasher(IdGenerator.secure()::secret);
     private static final String HASH = PASSWORDS.hash(PASSWORD);
 
     /** The store behind it. */
@@ -113,7 +114,10 @@ public final class ApiFixture implements AutoCloseable {
     }
 
     /** A master of a store that may have others. */
-    public ApiFixture(MemoryStore store, String self, Function<StoreReader, ActiveMasterForwarder> forwarder) {
+    public ApiFixture(
+            MemoryStore store,
+            String self,
+            Function<StoreReader, ActiveMasterForwarder> forwarder) {
         this.store = store;
         this.self = self;
         this.quorum = new StubQuorum(self);
@@ -126,7 +130,9 @@ public final class ApiFixture implements AutoCloseable {
         ResourceSeeder seed = new ResourceSeeder(store);
         seed.cluster(CLUSTER);
         TransactionBuilder builder = new TransactionBuilder(store.view());
-        builder.create(ResourceMeta.first(NODE, "master-1", time.instant()), node(NodeRole.MASTER, NodeRole.WORKER));
+        builder.create(
+                ResourceMeta.first(NODE, "master-1", time.instant()),
+                node(NodeRole.MASTER, NodeRole.WORKER));
         builder.create(
                 ResourceMeta.first("a1", "anna", time.instant()),
                 new AdminSpec(AccessRole.ADMIN, HASH, false));

@@ -61,7 +61,8 @@ final class CloudClustersTest {
                         List.of("\"backend\"", "\"moon\"", "network"),
                         List.of("http://", "ftp://", "authUrl"),
                         List.of("\"demo\", \"secret\"", "\"\", \"secret\"", "project"))) {
-            TestApiClient.Answer answer = root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer =
+                    root.post(CLOUDS, north().replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isGreaterThanOrEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2)).doesNotContain("\"wrong\"");
         }
@@ -120,7 +121,8 @@ final class CloudClustersTest {
                                 "\"maxSize\"",
                                 "\"scaleBy\": \"requests:5\", \"maxSize\"",
                                 "scaleBy"))) {
-            TestApiClient.Answer answer = root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
+            TestApiClient.Answer answer =
+                    root.post(CLUSTERS, crowd.replace(bad.get(0), bad.get(1)));
             assertThat(answer.status()).as(answer.text()).isEqualTo(400);
             assertThat(answer.text()).contains(bad.get(2));
         }

@@ -3,8 +3,8 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -110,7 +110,8 @@ final class ElasticClustersTest {
         ElasticState state =
                 ElasticState.first(2)
                         .rolledBack(2, new ElasticState.Refusal(Instant.EPOCH, "It failed."));
-        new ResourceSeeder(fixture.store).commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
+        new ResourceSeeder(fixture.store)
+                .commit(new TransactionBuilder(fixture.store.view()).put(state.put(id)));
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
         assertThat(
                         root.patch(shop, "{\"image\": \"two\"}")

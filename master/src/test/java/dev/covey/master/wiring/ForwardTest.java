@@ -1,33 +1,33 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.platform.api.ActiveMasterForwarder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.forwarding.HttpsMasterForwarder;
-import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.NodeLink;
-import dev.covey.model.ResourceMeta;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,8 +64,7 @@ final class ForwardTest {
 
     private ApiFixture elected() {
         cluster.elect("m1");
-        return new ApiFixture(cluster.store("m1"), "m1", _ -> ActiveMasterForwarder.NONE)
-                .found();
+        return new ApiFixture(cluster.store("m1"), "m1", _ -> ActiveMasterForwarder.NONE).found();
     }
 
     @AfterEach

@@ -77,7 +77,8 @@ final class HostileApiInputTest {
         assertThat(answer.status()).isEqualTo(413);
         assertProblem(answer);
         for (int i = 0; i < 20; i++) {
-            TestApiClient.Answer huge = root.post(USERS, "{\"name\":\"" + "a".repeat(4_000_000) + "\"}");
+            TestApiClient.Answer huge =
+                    root.post(USERS, "{\"name\":\"" + "a".repeat(4_000_000) + "\"}");
             assertThat(huge.status()).isEqualTo(413);
         }
     }
@@ -196,7 +197,8 @@ final class HostileApiInputTest {
      * Sends bytes with an empty line after them, and reads until the server closes or is silent.
      */
     private String raw(String bytes) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), fixture.address().port())) {
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), fixture.address().port())) {
             socket.setSoTimeout(700);
             socket.getOutputStream()
                     .write(

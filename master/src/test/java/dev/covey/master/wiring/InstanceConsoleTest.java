@@ -10,11 +10,11 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.json.Json;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.Said;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +73,8 @@ final class InstanceConsoleTest {
 
     @Test
     void whatAWorkerCannotDoIsSaidAtOnce() {
-        fixture.worker.says = _ -> List.of(Said.newBuilder().setFailure("It is stopped: start it."));
+        fixture.worker.says =
+                _ -> List.of(Said.newBuilder().setFailure("It is stopped: start it."));
         TestApiClient.Answer restart = root.post(BLOG + ":restart", "{}");
         assertThat(restart.status()).isEqualTo(502);
         assertThat(restart.text()).contains("It is stopped: start it.");
@@ -89,7 +90,8 @@ final class InstanceConsoleTest {
     @Test
     void aCommandIsNotedWithoutItsArguments() {
         fixture.worker.says = _ -> List.of(Said.newBuilder().setExitCode(3));
-        TestApiClient.Answer run = root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
+        TestApiClient.Answer run =
+                root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
         assertThat(run.text()).contains("event: begun", "{\"code\":3}");
         assertThat(root.get("/v1/clusters/self/events").text())
                 .contains("runs login in instance 'blog'")
@@ -116,7 +118,8 @@ final class InstanceConsoleTest {
 
     private void recordFailure(String id, String name) {
         var failure =
-                new InstanceFailure(id, name, "web", "w1", "one", "Code 1.", fixture.time.instant());
+                new InstanceFailure(
+                        id, name, "web", "w1", "one", "Code 1.", fixture.time.instant());
         new ResourceSeeder(fixture.store)
                 .commit(
                         new TransactionBuilder(fixture.store.view())

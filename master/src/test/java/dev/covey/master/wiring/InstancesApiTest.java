@@ -19,7 +19,8 @@ final class InstancesApiTest {
     private static final String INSTANCES = CLUSTER + "/instances";
     private static final String CONTENT = "a tar file, so to say";
     private static final String DIGEST =
-            HexFormat.of().formatHex(Sha256Digests.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
+            HexFormat.of()
+                    .formatHex(Sha256Digests.sha256(CONTENT.getBytes(StandardCharsets.UTF_8)));
 
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();

@@ -7,11 +7,11 @@ import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
-import dev.covey.pki.x509.TrustBundle;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
@@ -82,7 +82,8 @@ final class JoinTest {
         assertThat(PeerName.of(certificate)).contains(PeerName.node(ApiFixture.CLUSTER, node));
         assertThat(certificate.getPublicKey()).isEqualTo(key.publicKey());
         JsonNode joined = root.get("/v1/clusters/self/nodes/" + node).json();
-        assertThat(joined.path("keyPin").asString()).isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
+        assertThat(joined.path("keyPin").asString())
+                .isEqualTo(X509Fingerprint.ofKey(key.publicKey()));
 
         ObjectNode again = request(string, P256Key.generate(), "192.0.2.10", "worker");
         TestApiClient.Answer used = nobody.post("/v1/join", Json.text(again));
@@ -178,7 +179,8 @@ final class JoinTest {
         List<Integer> all = new ArrayList<>();
         try (TaskRunner tasks = new TaskRunner("joiners")) {
             for (int i = 0; i < 12; i++) {
-                String body = Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
+                String body =
+                        Json.text(request(string, P256Key.generate(), "192.0.2." + i, "worker"));
                 CompletableFuture<Integer> answer = new CompletableFuture<>();
                 tasks.execute(() -> answer.complete(nobody.post("/v1/join", body).status()));
                 answers.add(answer);

@@ -1,8 +1,8 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.fleet.ServerCertificates;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.fleet.ServerCertificates;
 import dev.covey.model.NodeRole;
 import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
@@ -17,8 +17,10 @@ final class LinkedClusterFixture implements AutoCloseable {
 
     static final String ID = "0dd00000-0000-4000-8000-000000000002";
 
-    private final ApiFixture fixture = new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
-    private final ServerCertificates papers = new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
+    private final ApiFixture fixture =
+            new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
+    private final ServerCertificates papers =
+            new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
     private final int port;
     private int tokens;
 
@@ -32,7 +34,10 @@ final class LinkedClusterFixture implements AutoCloseable {
         HttpClient client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(TlsContexts.context(null, new PinnedTrustManager(papers.digest(), fixture.time)))
+                        .sslContext(
+                                TlsContexts.context(
+                                        null,
+                                        new PinnedTrustManager(papers.digest(), fixture.time)))
                         .sslParameters(TlsContexts.clusterClient())
                         .build();
         return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of()).root();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.time.Instant;
@@ -77,7 +77,8 @@ final class ResourcesTest {
         assertThat(first.path("routeName").asString()).isEqualTo("west");
         assertThat(first.toString()).doesNotContain("privateKey", "sealed");
         int taken = first.path("port").asInt();
-        TestApiClient.Answer clash = root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
+        TestApiClient.Answer clash =
+                root.patch(SELF + "/inbounds/in-2", "{\"port\":" + taken + "}");
         assertThat(clash.code()).isEqualTo("port_taken");
         assertThat(root.patch(SELF + "/inbounds/in-2", "{\"port\":8443}").code())
                 .isEqualTo("port_taken");
@@ -191,7 +192,11 @@ final class ResourcesTest {
         assertThat(changed.path("counts").path("masters").asInt()).isEqualTo(1);
         assertThat(root.get("/v1/clusters/former/" + ApiFixture.CLUSTER + "/nodes").status())
                 .isEqualTo(200);
-        assertThat(root.get("/v1/clusters/flock/" + ApiFixture.CLUSTER).json().path("self").asBoolean())
+        assertThat(
+                        root.get("/v1/clusters/flock/" + ApiFixture.CLUSTER)
+                                .json()
+                                .path("self")
+                                .asBoolean())
                 .isTrue();
         assertThat(root.get("/v1/clusters/flock/other-id/nodes").status()).isEqualTo(404);
         assertThat(root.get("/v1/clusters").json().path("items").size()).isEqualTo(1);
@@ -346,7 +351,10 @@ final class ResourcesTest {
         TestApiClient.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
         ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
-        seed.change(Type.NODE, "m2", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
+        seed.change(
+                Type.NODE,
+                "m2",
+                spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         seed.status(Kind.NODE, "m2", ready());
         fixture.quorum.standby("m2");
         assertThat(root.get(SELF + "/masters").json().path("items").toString())
@@ -361,7 +369,10 @@ final class ResourcesTest {
 
     @Test
     void aWitnessVotesAndIsNeverAMaster() {
-        ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER).node("v1", NodeRole.WITNESS);
+        ResourceSeeder seed =
+                new ResourceSeeder(fixture.store)
+                        .node("m2", NodeRole.MASTER)
+                        .node("v1", NodeRole.WITNESS);
         seed.status(Kind.NODE, "v1", ready());
         fixture.quorum.standby("m2").standby("v1");
         JsonNode masters = root.get(SELF + "/masters").json();

@@ -1,8 +1,8 @@
 package dev.covey.model.json;
 
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import java.util.Map;

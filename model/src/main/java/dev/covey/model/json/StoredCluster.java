@@ -2,10 +2,10 @@ package dev.covey.model.json;
 
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.MailSettings;
 import dev.covey.model.OwnClusterSpec;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /** The order of {@code Map.of} changes with each JVM; shuffled collections stand in for that. */
 final class JsonOrderTest {
 
-    record Nested(Map<String, Object> map, Optional<Set<NodeRole>> roles, Set<HostPort> endpoints) {}
+    record Nested(
+            Map<String, Object> map, Optional<Set<NodeRole>> roles, Set<HostPort> endpoints) {}
 
     @Test
     void equalValuesGiveEqualBytesInEveryIterationOrder() {

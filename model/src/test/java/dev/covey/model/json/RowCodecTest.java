@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.Kind;
 import dev.covey.model.NodeLink;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.UserSpec;
@@ -49,7 +49,8 @@ final class RowCodecTest {
                 new NodeStatus(NodeStatus.State.READY, AT, "reports", "0.1", List.of("clock"));
         byte[] spec = RowCodec.spec(META, node(), Optional.empty());
         var read =
-                RowCodec.read(Kind.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
+                RowCodec.read(
+                        Kind.NODE, spec, 7, Optional.of(RowCodec.status(status, Optional.empty())));
         assertThat(read.meta()).isEqualTo(META);
         assertThat(read.spec()).isEqualTo(node());
         assertThat(read.status()).contains(status);
@@ -58,7 +59,8 @@ final class RowCodecTest {
 
     @Test
     void wordsAreCamelCaseAndStatesHaveCapitals() {
-        String spec = new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
+        String spec =
+                new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
         assertThat(spec).contains("\"availability\":\"active\"").contains("\"createdAt\":\"2030-");
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "", "", List.of());
         assertThat(new String(RowCodec.status(status, Optional.empty()), StandardCharsets.UTF_8))

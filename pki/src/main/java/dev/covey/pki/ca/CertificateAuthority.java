@@ -5,10 +5,10 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.wrap.KeyWrap;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
@@ -41,7 +41,8 @@ public final class CertificateAuthority {
     private final PeerName name;
     private final List<X509Certificate> crossCertificates;
 
-    private CertificateAuthority(X509Certificate certificate, P256Key key, List<X509Certificate> vouchers) {
+    private CertificateAuthority(
+            X509Certificate certificate, P256Key key, List<X509Certificate> vouchers) {
         this.certificate = certificate;
         this.key = key;
         this.crossCertificates = List.copyOf(vouchers);
@@ -108,7 +109,8 @@ public final class CertificateAuthority {
      * @return the new certificate, the CA certificate and the cross-signed certificates, in this
      *     order
      */
-    public List<X509Certificate> issue(CertificateTemplate order, Instant now, RandomSource random) {
+    public List<X509Certificate> issue(
+            CertificateTemplate order, Instant now, RandomSource random) {
         FieldChecks.that(
                 order.name().clusterId().equals(clusterId()),
                 "clusterId",
@@ -125,7 +127,8 @@ public final class CertificateAuthority {
         }
         Instant until = truncated(now.plus(order.life()));
         var form =
-                new CertificateBuilder(serial(random), from(now), until.isBefore(end) ? until : end);
+                new CertificateBuilder(
+                        serial(random), from(now), until.isBefore(end) ? until : end);
         List<X509Certificate> chain = new ArrayList<>();
         chain.add(form.leaf(order, certificate, key));
         chain.add(certificate);

@@ -45,7 +45,8 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
     }
 
     /** Creates a certificate for the next CA, cross-signed by its predecessor. */
-    X509Certificate crossCertificate(X509Certificate next, X509Certificate issuer, P256Key issuerKey) {
+    X509Certificate crossCertificate(
+            X509Certificate next, X509Certificate issuer, P256Key issuerKey) {
         PeerName name = PeerName.of(next).orElseThrow();
         return authority(
                 new Parties(subjectOf(issuer), subjectOf(next)),

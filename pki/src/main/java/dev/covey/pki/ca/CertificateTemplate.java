@@ -45,7 +45,8 @@ public record CertificateTemplate(
             FieldChecks.that(IpAddress.is(each), "addresses", "an IPv4 or IPv6 address", each);
         }
         FieldChecks.that(
-                life.compareTo(Duration.ofMinutes(1)) >= 0 && life.compareTo(CertificateAuthority.LIFE) <= 0,
+                life.compareTo(Duration.ofMinutes(1)) >= 0
+                        && life.compareTo(CertificateAuthority.LIFE) <= 0,
                 "life",
                 "between one minute and ten years",
                 life);

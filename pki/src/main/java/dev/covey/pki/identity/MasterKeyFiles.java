@@ -6,9 +6,9 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.wrap.KeyWrap;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +70,9 @@ public final class MasterKeyFiles {
                                         SEAL_PURPOSE));
         return Optional.of(
                 new MasterKeys(
-                        opened(node, key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
+                        opened(
+                                node,
+                                key -> CertificateAuthority.unwrap(authorityBox.get(), key, known)),
                         SealKeys.parse(new String(sealKeys, StandardCharsets.UTF_8))));
     }
 

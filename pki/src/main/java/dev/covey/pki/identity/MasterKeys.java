@@ -4,8 +4,8 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.wrap.KeyWrap;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
 import java.nio.charset.StandardCharsets;
 import java.security.interfaces.ECPublicKey;
 import java.time.Instant;
@@ -20,7 +20,8 @@ public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
     /** Generates the keys of a new cluster. */
     public static MasterKeys generate(String clusterId, Instant now, RandomSource random) {
-        return new MasterKeys(CertificateAuthority.create(clusterId, now, random), SealKeys.generate(random));
+        return new MasterKeys(
+                CertificateAuthority.create(clusterId, now, random), SealKeys.generate(random));
     }
 
     /** Returns the keys, encrypted to a node's public key. */
@@ -41,6 +42,7 @@ public record MasterKeys(CertificateAuthority authority, SealKeys sealKeys) {
 
     /** Parses the output of {@link #pem}; the CA must be in the trust bundle. */
     public static MasterKeys parse(String text, TrustBundle known) {
-        return new MasterKeys(CertificateAuthority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
+        return new MasterKeys(
+                CertificateAuthority.of(known, P256Key.readPem(text)), SealKeys.parse(text));
     }
 }

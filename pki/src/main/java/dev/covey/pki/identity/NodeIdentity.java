@@ -2,9 +2,9 @@ package dev.covey.pki.identity;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -59,8 +59,7 @@ public record NodeIdentity(P256Key key, List<X509Certificate> chain, TrustBundle
         return next;
     }
 
-    private static PeerName name(
-            P256Key key, List<X509Certificate> chain, TrustBundle bundle) {
+    private static PeerName name(P256Key key, List<X509Certificate> chain, TrustBundle bundle) {
         if (chain.isEmpty() || !chain.getFirst().getPublicKey().equals(key.publicKey())) {
             throw mismatch("the certificate is for another key");
         }

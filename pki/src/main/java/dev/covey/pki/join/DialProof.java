@@ -67,7 +67,8 @@ public final class DialProof {
      *
      * @param challenge {@value #BYTES} bytes, never used before
      */
-    public boolean verifyPeer(InputStream in, OutputStream out, byte[] challenge) throws IOException {
+    public boolean verifyPeer(InputStream in, OutputStream out, byte[] challenge)
+            throws IOException {
         out.write(challenge);
         out.flush();
         return MessageDigest.isEqual(in.readNBytes(BYTES), mac(challenge));

@@ -2,9 +2,9 @@ package dev.covey.pki.join;
 
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.covey.pki.password;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.RandomText;
 import dev.covey.pki.RandomSource;
+import dev.covey.pki.RandomText;
 
 /** Validates administrators' passwords and generates new ones that are easy to read aloud. */
 public final class PasswordPolicy {

@@ -62,7 +62,8 @@ public record SealKeys(List<SealKey> keys) {
 
     /** Returns a copy with a new key in front, which seals all new secrets. */
     public SealKeys rotated(RandomSource random) {
-        return new SealKeys(Stream.concat(Stream.of(SealKey.generate(random)), keys.stream()).toList());
+        return new SealKeys(
+                Stream.concat(Stream.of(SealKey.generate(random)), keys.stream()).toList());
     }
 
     /** The newest key alone, when nothing is sealed with the older ones any more. */

@@ -2,8 +2,8 @@ package dev.covey.pki.tls;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -47,7 +47,8 @@ public final class HttpsTrustManager extends ChainTrustManager {
      * Creates a trust manager for clients of a master's HTTPS port that have the cluster's trust
      * bundle.
      */
-    public static HttpsTrustManager ofServers(Supplier<TrustBundle> authorities, InstantSource clock) {
+    public static HttpsTrustManager ofServers(
+            Supplier<TrustBundle> authorities, InstantSource clock) {
         return new HttpsTrustManager(
                 authorities,
                 EnumSet.of(PeerName.Kind.SERVER),

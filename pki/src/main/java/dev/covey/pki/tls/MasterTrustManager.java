@@ -1,7 +1,7 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.function.Predicate;

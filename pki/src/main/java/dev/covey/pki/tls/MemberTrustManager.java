@@ -1,7 +1,7 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -66,12 +66,15 @@ public final class MemberTrustManager extends ChainTrustManager {
         return authorities.get().certificates().toArray(X509Certificate[]::new);
     }
 
-    private PeerIdentity genuine(X509Certificate[] chain, String purpose) throws CertificateException {
+    private PeerIdentity genuine(X509Certificate[] chain, String purpose)
+            throws CertificateException {
         TrustBundle now = authorities.get();
         try {
             return PeerVerifier.verify(chain, now, purpose);
         } catch (CertificateException e) {
-            return PeerVerifier.claimed(chain, now, purpose).filter(policy::pins).orElseThrow(() -> e);
+            return PeerVerifier.claimed(chain, now, purpose)
+                    .filter(policy::pins)
+                    .orElseThrow(() -> e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.X509Fingerprint;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.covey.pki.tls;
 
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -31,8 +31,7 @@ final class PeerVerifier {
         }
         X509Certificate leaf = chain[0];
         X509Certificate signer =
-                bundle
-                        .signerOf(List.of(chain))
+                bundle.signerOf(List.of(chain))
                         .orElseThrow(
                                 () ->
                                         new CertificateException(
@@ -54,15 +53,15 @@ final class PeerVerifier {
      * Returns the identity that the leaf certificate claims, unverified and meaningful only with a
      * pinned key. Empty for another cluster or purpose.
      */
-    static Optional<PeerIdentity> claimed(X509Certificate[] chain, TrustBundle bundle, String purpose)
+    static Optional<PeerIdentity> claimed(
+            X509Certificate[] chain, TrustBundle bundle, String purpose)
             throws CertificateException {
         return chain.length == 0 || !usable(chain[0], purpose)
                 ? Optional.empty()
                 : PeerIdentity.of(chain[0])
                         .filter(
                                 peer ->
-                                        bundle
-                                                .clusterId()
+                                        bundle.clusterId()
                                                 .equals(Optional.of(peer.name().clusterId())));
     }
 

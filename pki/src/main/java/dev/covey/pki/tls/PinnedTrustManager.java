@@ -3,9 +3,9 @@ package dev.covey.pki.tls;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
-import dev.covey.pki.x509.PeerName;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -47,11 +47,15 @@ public final class PinnedTrustManager extends ChainTrustManager {
         X509Certificate authority =
                 Arrays.stream(chain)
                         .limit(MAX_CERTIFICATES)
-                        .filter(each -> Sha256Digests.constantTimeEquals(X509Fingerprint.of(each), digest))
+                        .filter(
+                                each ->
+                                        Sha256Digests.constantTimeEquals(
+                                                X509Fingerprint.of(each), digest))
                         .filter(TrustBundle::isAuthority)
                         .findFirst()
                         .orElseThrow(() -> otherCluster(chain));
-        PeerIdentity peer = PeerVerifier.verify(chain, TrustBundle.of(authority), PeerVerifier.SERVER);
+        PeerIdentity peer =
+                PeerVerifier.verify(chain, TrustBundle.of(authority), PeerVerifier.SERVER);
         if (peer.name().kind() != PeerName.Kind.SERVER) {
             throw new CertificateException("the peer's certificate is not a server certificate");
         }

@@ -43,5 +43,6 @@ public final class ReloadableCredentials {
         return number == now.number - 1 ? now.previous : null;
     }
 
-    private record Held(long number, TlsCredentials credentials, @Nullable TlsCredentials previous) {}
+    private record Held(
+            long number, TlsCredentials credentials, @Nullable TlsCredentials previous) {}
 }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A TLS key manager that always presents the latest credentials. A server may also have a public
- * certificate, which it presents unless the client requests {@link TlsContexts#CLUSTER_NAME} by SNI (RFC
- * 6066). Thread-safe.
+ * certificate, which it presents unless the client requests {@link TlsContexts#CLUSTER_NAME} by SNI
+ * (RFC 6066). Thread-safe.
  */
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
@@ -40,7 +40,8 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
      * @param cluster issued by the cluster's CA
      * @param open externally issued, for other clients; null for none
      */
-    public ReloadingKeyManager(ReloadableCredentials cluster, @Nullable ReloadableCredentials open) {
+    public ReloadingKeyManager(
+            ReloadableCredentials cluster, @Nullable ReloadableCredentials open) {
         this.cluster = cluster;
         this.open = open;
     }
@@ -145,6 +146,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
                 .anyMatch(
                         name ->
                                 name instanceof SNIHostName host
-                                        && host.getAsciiName().equalsIgnoreCase(TlsContexts.CLUSTER_NAME));
+                                        && host.getAsciiName()
+                                                .equalsIgnoreCase(TlsContexts.CLUSTER_NAME));
     }
 }

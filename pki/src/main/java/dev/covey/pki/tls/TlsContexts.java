@@ -46,7 +46,8 @@ public final class TlsContexts {
      *
      * @param keys the credentials to present; null for none
      */
-    public static SSLContext context(@Nullable X509ExtendedKeyManager keys, ChainTrustManager trust) {
+    public static SSLContext context(
+            @Nullable X509ExtendedKeyManager keys, ChainTrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             KeyManager[] keyManagers = keys == null ? new KeyManager[0] : new KeyManager[] {keys};

@@ -84,7 +84,11 @@ public record TrustBundle(List<X509Certificate> certificates) {
         }
         List<X509Certificate> others =
                 new ArrayList<>(
-                        chain.stream().skip(1).limit(MAX_CERTIFICATES).filter(TrustBundle::maySign).toList());
+                        chain.stream()
+                                .skip(1)
+                                .limit(MAX_CERTIFICATES)
+                                .filter(TrustBundle::maySign)
+                                .toList());
         List<X509Certificate> believed = new ArrayList<>(certificates);
         for (int i = 0; i < believed.size(); i++) {
             X509Certificate by = believed.get(i);

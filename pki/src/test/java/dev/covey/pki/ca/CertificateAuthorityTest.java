@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.covey.pki.ProblemAssertions;
 import dev.covey.pki.TestTrust;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.security.KeyStore;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -49,7 +49,8 @@ class CertificateAuthorityTest {
         assertThat(leaf.getSubjectAlternativeNames())
                 .contains(List.of(2, "n.example"), List.of(7, "127.0.0.1"));
         assertThat(leaf.getExtendedKeyUsage()).hasSize(2);
-        assertThat(leaf.getNotBefore().toInstant()).isEqualTo(NOW.minus(CertificateAuthority.BACK_DATING));
+        assertThat(leaf.getNotBefore().toInstant())
+                .isEqualTo(NOW.minus(CertificateAuthority.BACK_DATING));
         assertThat(leaf.getNotAfter().toInstant()).isEqualTo(NOW.plus(Duration.ofHours(24)));
     }
 
@@ -70,20 +71,27 @@ class CertificateAuthorityTest {
         var late = NOW.plus(CertificateAuthority.LIFE).minusSeconds(60);
         assertThat(trust.node("n1", key, late).certificate().getNotAfter())
                 .isEqualTo(authority.certificate().getNotAfter());
-        assertThat(ProblemAssertions.code(() -> trust.node("n1", key, NOW.plus(CertificateAuthority.LIFE))))
+        assertThat(
+                        ProblemAssertions.code(
+                                () -> trust.node("n1", key, NOW.plus(CertificateAuthority.LIFE))))
                 .isEqualTo("authority_expired");
     }
 
     @Test
     void ordersThatMakeNoSenseAreRefused() {
-        assertThat(ProblemAssertions.code(() -> order(Set.of("a b"), Set.of(), Duration.ofHours(1))))
+        assertThat(
+                        ProblemAssertions.code(
+                                () -> order(Set.of("a b"), Set.of(), Duration.ofHours(1))))
                 .isEqualTo("invalid");
-        assertThat(ProblemAssertions.code(() -> order(Set.of(), Set.of("host"), Duration.ofHours(1))))
+        assertThat(
+                        ProblemAssertions.code(
+                                () -> order(Set.of(), Set.of("host"), Duration.ofHours(1))))
                 .isEqualTo("invalid");
         assertThat(ProblemAssertions.code(() -> order(Set.of(), Set.of(), Duration.ZERO)))
                 .isEqualTo("invalid");
         var foreign = CertificateTemplate.node("c2", "n1", key.publicKey(), Set.of(), Set.of());
-        assertThat(ProblemAssertions.code(() -> authority.issue(foreign, NOW, RANDOM))).isEqualTo("invalid");
+        assertThat(ProblemAssertions.code(() -> authority.issue(foreign, NOW, RANDOM)))
+                .isEqualTo("invalid");
     }
 
     @Test
@@ -93,7 +101,11 @@ class CertificateAuthorityTest {
         assertThat(opened.certificate()).isEqualTo(authority.certificate());
         byte[] content = {1};
         assertThat(trust.authorities().verify("x", content, opened.sign("x", content))).isTrue();
-        assertThat(ProblemAssertions.code(() -> CertificateAuthority.unwrap(box, P256Key.generate(), trust.authorities())))
+        assertThat(
+                        ProblemAssertions.code(
+                                () ->
+                                        CertificateAuthority.unwrap(
+                                                box, P256Key.generate(), trust.authorities())))
                 .isEqualTo("wrapped_key_unreadable");
         var other = TestTrust.cluster("c1").authorities();
         assertThat(ProblemAssertions.code(() -> CertificateAuthority.unwrap(box, key, other)))
@@ -102,7 +114,8 @@ class CertificateAuthorityTest {
 
     @Test
     void itIsRestoredFromABackup() {
-        CertificateAuthority back = CertificateAuthority.restore(authority.keyPem(), trust.authorities().pem());
+        CertificateAuthority back =
+                CertificateAuthority.restore(authority.keyPem(), trust.authorities().pem());
         assertThat(back.certificate()).isEqualTo(authority.certificate());
         assertThat(authority.toString()).doesNotContain("PRIVATE");
     }
@@ -110,14 +123,17 @@ class CertificateAuthorityTest {
     private void order(Set<String> names, Set<String> addresses, Duration life) {
         var name = PeerName.server("c1", "n1");
         authority.issue(
-                new CertificateTemplate(name, key.publicKey(), names, addresses, life), NOW, RANDOM);
+                new CertificateTemplate(name, key.publicKey(), names, addresses, life),
+                NOW,
+                RANDOM);
     }
 
     @Test
     void whoKnowsOnlyTheAuthoritiesOfBeforeBelievesTheirSuccessors() {
         CertificateAuthority second = succeeding(authority, List.of());
         CertificateAuthority third = succeeding(second, vouchers);
-        List<X509Certificate> chain = third.withCrossCertificates(vouchers).issue(order(), NOW, RANDOM);
+        List<X509Certificate> chain =
+                third.withCrossCertificates(vouchers).issue(order(), NOW, RANDOM);
 
         assertThat(chain).hasSize(4);
         assertThat(trust.authorities().signerOf(chain)).isPresent();
@@ -126,7 +142,8 @@ class CertificateAuthorityTest {
         assertThat(TestTrust.cluster("c1").authorities().signerOf(chain)).isEmpty();
     }
 
-    private CertificateAuthority succeeding(CertificateAuthority before, List<X509Certificate> earlier) {
+    private CertificateAuthority succeeding(
+            CertificateAuthority before, List<X509Certificate> earlier) {
         CertificateAuthority next = CertificateAuthority.create("c1", NOW, RANDOM);
         vouchers = new ArrayList<>(earlier);
         vouchers.addFirst(before.crossSign(next.certificate(), NOW, RANDOM));
@@ -152,7 +169,8 @@ class CertificateAuthorityTest {
         CertificateAuthority first = CertificateAuthority.create("c1", now, RANDOM);
         CertificateAuthority next = CertificateAuthority.create("c1", now, RANDOM);
         List<X509Certificate> chain =
-                next.withCrossCertificates(List.of(first.crossSign(next.certificate(), now, RANDOM)))
+                next.withCrossCertificates(
+                                List.of(first.crossSign(next.certificate(), now, RANDOM)))
                         .issue(order(), now, RANDOM);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

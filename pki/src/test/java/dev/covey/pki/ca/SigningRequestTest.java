@@ -44,7 +44,8 @@ class SigningRequestTest {
                 new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=x"), rsa.getPublic())
                         .build(signer)
                         .getEncoded();
-        assertThat(ProblemAssertions.code(() -> SigningRequest.read(request))).isEqualTo("bad_public_key");
+        assertThat(ProblemAssertions.code(() -> SigningRequest.read(request)))
+                .isEqualTo("bad_public_key");
     }
 
     @Test

@@ -152,7 +152,8 @@ class IdentityDirectoryTest {
     void aCrashWhileTheKeyIsReplacedLeavesAnIdentity() throws IOException {
         directory.store(trust.node("n1", directory.key(), NOW));
         P256Key next = directory.nextKey();
-        Files.writeString(place.resolve("node.crt"), PemCodec.text(trust.node("n1", next, NOW).chain()));
+        Files.writeString(
+                place.resolve("node.crt"), PemCodec.text(trust.node("n1", next, NOW).chain()));
 
         assertThat(directory.load().orElseThrow().key().pin()).isEqualTo(next.pin());
     }

@@ -5,8 +5,8 @@ import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.pki.ProblemAssertions;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -37,9 +37,12 @@ class RenewalScheduleTest {
     void itIsDueFromThatMomentOnAndForEverAfter() {
         X509Certificate certificate = trust.node("n1").certificate();
         Instant at = RenewalSchedule.at(certificate);
-        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at.minusMillis(1)))).isFalse();
+        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at.minusMillis(1))))
+                .isFalse();
         assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at))).isTrue();
-        assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(NOW.plus(Duration.ofDays(999)))))
+        assertThat(
+                        RenewalSchedule.due(
+                                certificate, InstantSource.fixed(NOW.plus(Duration.ofDays(999)))))
                 .isTrue();
         assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(Instant.EPOCH))).isTrue();
     }
@@ -56,7 +59,8 @@ class RenewalScheduleTest {
         assertThat(
                         RenewalSchedule.due(
                                 certificate,
-                                InstantSource.offset(shortly, RenewalSchedule.pause(certificate, shortly))))
+                                InstantSource.offset(
+                                        shortly, RenewalSchedule.pause(certificate, shortly))))
                 .isTrue();
     }
 }

@@ -49,7 +49,8 @@ class JoinAttemptTest {
         assertThat(ProblemAssertions.code(() -> good.check(spec, UNUSED, spec.expiresAt())))
                 .isEqualTo("join_string_expired");
         var used = JoinStringStatus.of(List.of("n1", "n2"));
-        assertThat(ProblemAssertions.code(() -> good.check(spec, used, NOW))).isEqualTo("join_string_used");
+        assertThat(ProblemAssertions.code(() -> good.check(spec, used, NOW)))
+                .isEqualTo("join_string_used");
         var elsewhere = attempt(secret, "192.0.3.9", NodeRole.WORKER);
         assertThat(ProblemAssertions.code(() -> elsewhere.check(spec, UNUSED, NOW)))
                 .isEqualTo("join_string_address");
@@ -61,7 +62,8 @@ class JoinAttemptTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "AAAAAAAAAAAAAAAAAAAAAAAAAA!", "AAAAAAAAAAAAAAAAAAAAAAAAAAAA"})
     void whatIsNoSecretIsRefused(String text) {
-        assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text))).isEqualTo("bad_join_secret");
+        assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text)))
+                .isEqualTo("bad_join_secret");
     }
 
     @ParameterizedTest
@@ -78,7 +80,8 @@ class JoinAttemptTest {
         "0.0.0.0/0,::ffff:192.0.2.1,true",
     })
     void rangesHoldWhatIsInThem(String range, String address, boolean inside) {
-        assertThat(CidrBlock.parse(range).contains(InetAddress.ofLiteral(address))).isEqualTo(inside);
+        assertThat(CidrBlock.parse(range).contains(InetAddress.ofLiteral(address)))
+                .isEqualTo(inside);
     }
 
     @ParameterizedTest

@@ -5,11 +5,11 @@ import static dev.covey.pki.TestTrust.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.HostPort;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.ProblemAssertions;
+import dev.covey.pki.Sha256Digests;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -68,7 +68,8 @@ class JoinStringTest {
     void aMissingOrDoubledPartIsSeen() {
         for (int i = "covey1-".length(); i < text.length(); i++) {
             String cut = text.substring(0, i);
-            assertThat(ProblemAssertions.code(() -> JoinString.parse(cut))).isEqualTo("join_string_damaged");
+            assertThat(ProblemAssertions.code(() -> JoinString.parse(cut)))
+                    .isEqualTo("join_string_damaged");
         }
         assertThat(ProblemAssertions.code(() -> JoinString.parse(text + "A")))
                 .isEqualTo("join_string_damaged");

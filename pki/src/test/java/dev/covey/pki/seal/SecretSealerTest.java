@@ -41,7 +41,8 @@ class SecretSealerTest {
             byte[] broken = box.clone();
             broken[i] ^= 1;
             SealedSecret sealed = new SealedSecret(Base64.getUrlEncoder().encodeToString(broken));
-            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, sealed))).isEqualTo("seal_broken");
+            assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, sealed)))
+                    .isEqualTo("seal_broken");
         }
         for (String text : List.of("", "A", "!!!", "A".repeat(1_000_000))) {
             assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, new SealedSecret(text))))
@@ -70,7 +71,8 @@ class SecretSealerTest {
         String secret = Base64.getEncoder().encodeToString(keys.newest().secret().getEncoded());
         assertThat(two.toString()).doesNotContain(secret.substring(0, 12));
         for (String text : List.of("", keys.pem() + keys.pem(), keys.pem().substring(40))) {
-            assertThat(ProblemAssertions.code(() -> SealKeys.parse(text))).isEqualTo("seal_keys_unreadable");
+            assertThat(ProblemAssertions.code(() -> SealKeys.parse(text)))
+                    .isEqualTo("seal_keys_unreadable");
         }
     }
 

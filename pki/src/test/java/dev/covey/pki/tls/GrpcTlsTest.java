@@ -55,7 +55,8 @@ class GrpcTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
+    private final ReloadableCredentials masterLive =
+            new ReloadableCredentials(master.credentials());
     private final Map<String, String> pins =
             Map.of("m1", master.key().pin(), "w1", worker.key().pin());
     private final AtomicReference<MemberList> members =
@@ -96,7 +97,8 @@ class GrpcTlsTest {
     private Server serve(SslProvider provider) throws IOException {
         SslContext context =
                 GrpcSslContexts.configure(
-                                SslContextBuilder.forServer(new ReloadingKeyManager(masterLive)), provider)
+                                SslContextBuilder.forServer(new ReloadingKeyManager(masterLive)),
+                                provider)
                         .trustManager(trusting(ExpectedPeer.any()))
                         .clientAuth(ClientAuth.REQUIRE)
                         .protocols(TlsContexts.PROTOCOL)
@@ -116,7 +118,8 @@ class GrpcTlsTest {
                         .trustManager(trusting(ExpectedPeer.namedByHost()))
                         .protocols(TlsContexts.PROTOCOL);
         if (who != null) {
-            builder.keyManager(new ReloadingKeyManager(new ReloadableCredentials(who.credentials())));
+            builder.keyManager(
+                    new ReloadingKeyManager(new ReloadableCredentials(who.credentials())));
         }
         return builder.build();
     }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.pki.TestTrust;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -31,7 +31,8 @@ class MemberTlsTest {
     private final TestTrust trust = TestTrust.cluster("c1");
     private final NodeIdentity master = trust.node("m1");
     private final NodeIdentity worker = trust.node("w1");
-    private final ReloadableCredentials masterLive = new ReloadableCredentials(master.credentials());
+    private final ReloadableCredentials masterLive =
+            new ReloadableCredentials(master.credentials());
     private final AtomicReference<MemberList> members = new AtomicReference<>();
     private final AtomicReference<TrustBundle> believed =
             new AtomicReference<>(trust.authorities());
@@ -43,7 +44,9 @@ class MemberTlsTest {
     void serve() throws IOException {
         admit(master, worker);
         SSLContext context =
-                TlsContexts.context(new ReloadingKeyManager(masterLive), trusting(believed::get, ExpectedPeer.any()));
+                TlsContexts.context(
+                        new ReloadingKeyManager(masterLive),
+                        trusting(believed::get, ExpectedPeer.any()));
         server = new LoopbackTlsServer(context, TlsContexts.memberServer());
     }
 
@@ -56,7 +59,8 @@ class MemberTlsTest {
     void membersKnowEachOtherByNodeIdAndSpeakTls13() throws IOException {
         SSLSession session = call(worker);
         assertThat(session.getProtocol()).isEqualTo("TLSv1.3");
-        assertThat(PeerIdentity.of(session).orElseThrow().name()).isEqualTo(PeerName.node("c1", "m1"));
+        assertThat(PeerIdentity.of(session).orElseThrow().name())
+                .isEqualTo(PeerName.node("c1", "m1"));
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
         assertThat(server.lastPeer().orElseThrow().keyPin()).isEqualTo(worker.key().pin());
         assertThat(events).isEmpty();
@@ -76,7 +80,8 @@ class MemberTlsTest {
         assertRefused(stranger, "not from this cluster's CA");
         events.clear();
         SSLContext own =
-                TlsContexts.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
+                TlsContexts.context(
+                        keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
         assertThatThrownBy(() -> server.call(own, TlsContexts.memberClient()))
                 .hasStackTraceContaining("not from this cluster's CA");
     }
@@ -123,8 +128,11 @@ class MemberTlsTest {
     @Test
     void certificatesOfOtherKindsAreRefused() {
         for (var kind : List.of(PeerName.Kind.READER, PeerName.Kind.CLIENT)) {
-            var holder = new ReloadingKeyManager(new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
-            SSLContext context = TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
+            var holder =
+                    new ReloadingKeyManager(
+                            new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
+            SSLContext context =
+                    TlsContexts.context(holder, trusting(believed::get, ExpectedPeer.any()));
             events.clear();
             assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
                     .isInstanceOf(IOException.class);
@@ -154,10 +162,12 @@ class MemberTlsTest {
     @Test
     void aRenewedCertificateIsServedAtTheNextHandshakeWithoutARestart() throws Exception {
         SSLContext client = context(worker, ExpectedPeer.any());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(master.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient())))
+                .isEqualTo(master.certificate());
         NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(3600));
         masterLive.swap(renewed.credentials());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(renewed.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.memberClient())))
+                .isEqualTo(renewed.certificate());
     }
 
     @Test

@@ -10,10 +10,10 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.covey.pki.ExternalCertificates;
 import dev.covey.pki.TestTrust;
-import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.identity.NodeIdentity;
-import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.X509Fingerprint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -125,7 +125,9 @@ class OpenTlsTest {
         var stranger = TlsContexts.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
         assertThat(stranger.code()).isEqualTo("authority_unknown");
         assertThat(stranger.message()).contains(other).contains("Nothing was sent");
-        var clock = TlsContexts.problem(catchThrowable(() -> join(digest, Instant.EPOCH))).orElseThrow();
+        var clock =
+                TlsContexts.problem(catchThrowable(() -> join(digest, Instant.EPOCH)))
+                        .orElseThrow();
         assertThat(clock.code()).isEqualTo("certificate_dates");
     }
 
@@ -192,7 +194,9 @@ class OpenTlsTest {
     }
 
     private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
-        return new LoopbackTlsServer(TlsContexts.context(new ReloadingKeyManager(served, open), judge()), TlsContexts.openServer());
+        return new LoopbackTlsServer(
+                TlsContexts.context(new ReloadingKeyManager(served, open), judge()),
+                TlsContexts.openServer());
     }
 
     private HttpsTrustManager judge() {
@@ -209,7 +213,8 @@ class OpenTlsTest {
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
         var judge = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
+        return TlsContexts.context(
+                as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), judge);
     }
 
     private void join(String expected, Instant clock) throws IOException {

@@ -18,7 +18,8 @@ class PemCodecTest {
     @Test
     void certificatesSurviveWritingAndReading() {
         var chain = trust.node("n1").chain();
-        assertThat(PemCodec.certificates("# comment\n" + PemCodec.text(chain) + "\ntail")).isEqualTo(chain);
+        assertThat(PemCodec.certificates("# comment\n" + PemCodec.text(chain) + "\ntail"))
+                .isEqualTo(chain);
     }
 
     @Test
@@ -30,14 +31,17 @@ class PemCodecTest {
                         "-----BEGIN CERTIFICATE-----\nMIIB====\n-----END CERTIFICATE-----",
                         "-----BEGIN CERTIFICATE-----\n" + "A".repeat(100),
                         "x".repeat(PemCodec.MAX_LENGTH + 1))) {
-            assertThat(ProblemAssertions.code(() -> PemCodec.certificates(text))).isEqualTo("bad_pem");
+            assertThat(ProblemAssertions.code(() -> PemCodec.certificates(text)))
+                    .isEqualTo("bad_pem");
         }
     }
 
     @Test
     void bytesAfterACertificateAreRefused() {
         byte[] der = X509Fingerprint.der(trust.authority().certificate());
-        assertThat(ProblemAssertions.code(() -> PemCodec.certificate(Arrays.copyOf(der, der.length + 1))))
+        assertThat(
+                        ProblemAssertions.code(
+                                () -> PemCodec.certificate(Arrays.copyOf(der, der.length + 1))))
                 .isEqualTo("bad_pem");
     }
 

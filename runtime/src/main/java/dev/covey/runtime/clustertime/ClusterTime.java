@@ -103,7 +103,10 @@ public final class ClusterTime {
             fresh = false;
         }
         settling = fresh && othersExpected && others.isEmpty() && !graceIsOver(nanos);
-        jump = distrust.filter(why -> !settling).map(why -> new ClockJump(wall, kept, why)).orElse(null);
+        jump =
+                distrust.filter(why -> !settling)
+                        .map(why -> new ClockJump(wall, kept, why))
+                        .orElse(null);
         return advance(distrust.isEmpty() ? wall : kept, nanos);
     }
 

@@ -7,8 +7,8 @@
  *
  * <p>The wall clock is followed while it is within 60 seconds of the other masters or, on a single
  * master, jumps by at most an hour. Otherwise time advances by the monotonic clock and a {@link
- * dev.covey.runtime.clustertime.ClockJump} is reported, until an administrator confirms it or the clock
- * is corrected.
+ * dev.covey.runtime.clustertime.ClockJump} is reported, until an administrator confirms it or the
+ * clock is corrected.
  */
 @NullMarked
 package dev.covey.runtime.clustertime;

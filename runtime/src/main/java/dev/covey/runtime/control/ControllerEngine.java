@@ -5,16 +5,16 @@ import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.WatchBatch;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
@@ -41,7 +41,8 @@ public final class ControllerEngine implements StepLoop.Step {
     private static final int MAX_COMMITS = 64;
     private static final int MAX_PLANS_A_STEP = 64;
     private static final int MAX_CONDITIONS = 128;
-    private static final ExponentialBackoff RETRY_BACKOFF = new ExponentialBackoff(Duration.ofMillis(20), Duration.ofSeconds(40));
+    private static final ExponentialBackoff RETRY_BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(20), Duration.ofSeconds(40));
     private static final int MAX_REASON = 200;
 
     /**
@@ -50,7 +51,11 @@ public final class ControllerEngine implements StepLoop.Step {
      * @param cache the shared cache of decoded resources
      */
     public record Ports(
-            Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
+            Store store,
+            ResourceCache cache,
+            ClusterTime time,
+            IdGenerator ids,
+            EffectExecutor executor) {}
 
     private final Epoch epoch;
     private final ControllerRegistry registry;
@@ -101,7 +106,10 @@ public final class ControllerEngine implements StepLoop.Step {
         seen = view.revision();
         watch =
                 ports.store()
-                        .watch(view.revision(), "", batch -> inbox.add(new EngineMessage.Watched(batch)));
+                        .watch(
+                                view.revision(),
+                                "",
+                                batch -> inbox.add(new EngineMessage.Watched(batch)));
         sweepAt = Long.MIN_VALUE;
     }
 
@@ -160,7 +168,8 @@ public final class ControllerEngine implements StepLoop.Step {
     private void take(EngineMessage message, long nanos) {
         switch (message) {
             case EngineMessage.Watched(var batch) -> watched(batch);
-            case EngineMessage.Committed(var pendingPlan, var outcome) -> committed(pendingPlan, outcome, nanos);
+            case EngineMessage.Committed(var pendingPlan, var outcome) ->
+                    committed(pendingPlan, outcome, nanos);
             case EngineMessage.EffectReported(var told, var update) -> {
                 WorkItem work = queue.work(told.controller, told.key);
                 work.addUpdate(update);
@@ -232,7 +241,8 @@ public final class ControllerEngine implements StepLoop.Step {
         List<EffectUpdate> news = work.news();
         Resources resources = new Resources(reads, ports.cache());
         try {
-            ReconcileContext context = new ReconcileContext(resources, epoch.toString(), time, nanos, news);
+            ReconcileContext context =
+                    new ReconcileContext(resources, epoch.toString(), time, nanos, news);
             ReconcilePlan plan = work.controller.reconcile(work.key, context);
             registry.check(work.controller, plan);
             PendingPlan pendingPlan = new PendingPlan(work, plan, news, time);
@@ -271,7 +281,8 @@ public final class ControllerEngine implements StepLoop.Step {
                                                 pendingPlan,
                                                 failure == null
                                                         ? outcome
-                                                        : new CommitOutcome.Unknown(Optional.empty()))));
+                                                        : new CommitOutcome.Unknown(
+                                                                Optional.empty()))));
     }
 
     /**
@@ -283,7 +294,8 @@ public final class ControllerEngine implements StepLoop.Step {
                 plan.changes().stream()
                         .anyMatch(
                                 mutation ->
-                                        conditions.stream().anyMatch(c -> covers(c, mutation.key())));
+                                        conditions.stream()
+                                                .anyMatch(c -> covers(c, mutation.key())));
         if (!undoes || conditions.size() > MAX_CONDITIONS) {
             throw new IllegalStateException(
                     "a plan must assert a row that it changes, and at most %d in all; this has %d"
@@ -360,7 +372,8 @@ public final class ControllerEngine implements StepLoop.Step {
                 queue.at(work, nanos + RETRY_BACKOFF.first().toNanos());
             }
         }
-        pendingPlan.plan()
+        pendingPlan
+                .plan()
                 .requeueAfter()
                 .filter(time -> time.compareTo(SWEEP) < 0)
                 .ifPresent(time -> queue.at(work, nanos + time.toNanos()));

@@ -2,8 +2,8 @@ package dev.covey.runtime.control;
 
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.RowMutation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,10 @@ public final class ControllerRegistry {
         }
     }
 
-    private static void claim(Map<ControllerOutput, Controller> writers, ControllerOutput output, Controller claimant) {
+    private static void claim(
+            Map<ControllerOutput, Controller> writers,
+            ControllerOutput output,
+            Controller claimant) {
         writers.forEach(
                 (taken, writer) -> {
                     if (taken.overlaps(output) && !writer.name().equals(claimant.name())) {
@@ -78,7 +81,8 @@ public final class ControllerRegistry {
     }
 
     private static boolean isNewEvent(RowMutation mutation) {
-        return mutation instanceof RowMutation.Put && mutation.key().startsWith(Key.specPrefix(Kind.EVENT));
+        return mutation instanceof RowMutation.Put
+                && mutation.key().startsWith(Key.specPrefix(Kind.EVENT));
     }
 
     private static boolean isNew(RowMutation mutation, ReconcilePlan plan) {

@@ -42,8 +42,8 @@ public interface EffectExecutor {
     @FunctionalInterface
     interface Blocking {
         /**
-         * Executes the effect and returns its result. Must call {@link EffectScope#confirmNow()} before
-         * each externally visible step.
+         * Executes the effect and returns its result. Must call {@link EffectScope#confirmNow()}
+         * before each externally visible step.
          */
         String carryOut(Effect effect, EffectScope scope) throws Exception;
     }

@@ -3,8 +3,8 @@ package dev.covey.runtime.control;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.StoreLeadership;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -64,9 +64,7 @@ public final class EffectScope {
     /** Waits for {@link #confirm()}, at most five seconds. */
     public void confirmNow() throws InterruptedException {
         try {
-            confirm()
-                    .toCompletableFuture()
-                    .get(MAX_CONFIRMATION.toMillis(), TimeUnit.MILLISECONDS);
+            confirm().toCompletableFuture().get(MAX_CONFIRMATION.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw over();
         }
@@ -83,7 +81,8 @@ public final class EffectScope {
     }
 
     private void refuseWhenOver() {
-        Optional<Epoch> present = Optional.of(leadership.leadershipState()).flatMap(LeadershipState::epoch);
+        Optional<Epoch> present =
+                Optional.of(leadership.leadershipState()).flatMap(LeadershipState::epoch);
         if (stopped() || !present.equals(Optional.of(epoch))) {
             throw over();
         }

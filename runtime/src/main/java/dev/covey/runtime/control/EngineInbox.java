@@ -34,7 +34,8 @@ final class EngineInbox {
     private static boolean isDroppable(EngineMessage message) {
         return switch (message) {
             case EngineMessage.Watched _, EngineMessage.Requeued _ -> true;
-            case EngineMessage.EffectReported(var _, var update) -> update instanceof EffectUpdate.Progress;
+            case EngineMessage.EffectReported(var _, var update) ->
+                    update instanceof EffectUpdate.Progress;
             case EngineMessage.Committed _ -> false;
         };
     }

@@ -1,7 +1,7 @@
 package dev.covey.runtime.control;
 
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.WatchBatch;
 
 /** A message to the controller engine from another thread. */
 sealed interface EngineMessage {

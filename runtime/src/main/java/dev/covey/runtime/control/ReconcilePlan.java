@@ -1,8 +1,8 @@
 package dev.covey.runtime.control;
 
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.RowMutation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,8 @@ public record ReconcilePlan(
 
     /** Creates a plan from a builder's changes, which may be empty. */
     public static ReconcilePlan of(TransactionBuilder builder, String why) {
-        return new ReconcilePlan(builder.conditions(), builder.changes(), List.of(), Optional.empty(), why);
+        return new ReconcilePlan(
+                builder.conditions(), builder.changes(), List.of(), Optional.empty(), why);
     }
 
     /** Creates an empty plan that requeues the key after a delay. */

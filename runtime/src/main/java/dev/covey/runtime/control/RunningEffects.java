@@ -25,7 +25,11 @@ final class RunningEffects {
 
     /** Creates a tracker for the leader term that started at revision {@code begun}. */
     RunningEffects(
-            Epoch epoch, ControllerEngine.Ports ports, long begun, EngineInbox inbox, BooleanSupplier over) {
+            Epoch epoch,
+            ControllerEngine.Ports ports,
+            long begun,
+            EngineInbox inbox,
+            BooleanSupplier over) {
         this.epoch = epoch;
         this.ports = ports;
         this.begun = begun;
@@ -65,7 +69,8 @@ final class RunningEffects {
                         epoch,
                         ports.store().leadership(),
                         over,
-                        (stage, line) -> tell(work, new EffectUpdate.Progress(effect, stage, line)));
+                        (stage, line) ->
+                                tell(work, new EffectUpdate.Progress(effect, stage, line)));
         ports.executor()
                 .start(effect, scope)
                 .whenComplete((result, failure) -> tell(work, end(effect, result, failure)));

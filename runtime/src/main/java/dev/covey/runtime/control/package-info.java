@@ -11,12 +11,13 @@
  * at most one of two plans based on the same state commits.
  *
  * <p>Work outside the store is described by an {@link dev.covey.runtime.control.Effect}. An {@link
- * dev.covey.runtime.control.EffectExecutor} runs it only after its row was written in this leader term,
- * and each {@link dev.covey.runtime.control.EffectUpdate} goes back to the requesting controller.
+ * dev.covey.runtime.control.EffectExecutor} runs it only after its row was written in this leader
+ * term, and each {@link dev.covey.runtime.control.EffectUpdate} goes back to the requesting
+ * controller.
  *
- * <p>Each {@link dev.covey.runtime.control.ControllerEngine} serves one leader term: it is created when this
- * master's claim is applied, puts that epoch in each transaction, and stops permanently when
- * another master takes over.
+ * <p>Each {@link dev.covey.runtime.control.ControllerEngine} serves one leader term: it is created
+ * when this master's claim is applied, puts that epoch in each transaction, and stops permanently
+ * when another master takes over.
  */
 @NullMarked
 package dev.covey.runtime.control;

@@ -13,7 +13,11 @@ import java.util.OptionalLong;
  * @param lastContact time since the leader last heard from it; zero for the leader itself
  */
 public record QuorumMember(
-        PeerSpec peer, VotingRole seat, boolean leads, OptionalLong lag, Optional<Duration> lastContact) {
+        PeerSpec peer,
+        VotingRole seat,
+        boolean leads,
+        OptionalLong lag,
+        Optional<Duration> lastContact) {
 
     /** Its node id. */
     public String node() {

@@ -55,7 +55,8 @@ public final class Resources {
     }
 
     /** Returns the resource with this id, or throws a not-found problem. */
-    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> require(Type<S, T> type, String id) {
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> require(
+            Type<S, T> type, String id) {
         return get(type, id).orElseThrow(() -> missing(type.kind(), id));
     }
 
@@ -80,14 +81,16 @@ public final class Resources {
     }
 
     /** All resources of a kind, ordered by id. */
-    public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
+    public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
+            Type<S, T> type) {
         Kind kind = type.kind();
         Map<String, StoreRow> statuses = new HashMap<>();
         view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
         List<Resource<S, T>> all = new ArrayList<>();
         for (StoreRow row : view.list(Key.specPrefix(kind))) {
             Optional<StoreRow> status = Optional.ofNullable(statuses.get(row.id()));
-            Resource<ResourceSpec, ResourceStatus> resource = cache.read(new Key(kind, row.id()), row, status);
+            Resource<ResourceSpec, ResourceStatus> resource =
+                    cache.read(new Key(kind, row.id()), row, status);
             if (type.spec().isInstance(resource.spec())) {
                 all.add(typed(resource));
             }
@@ -107,8 +110,10 @@ public final class Resources {
     }
 
     /** Decodes one row pair without a view. */
-    static Resource<ResourceSpec, ResourceStatus> decode(Key key, StoreRow row, Optional<StoreRow> status) {
-        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
+    static Resource<ResourceSpec, ResourceStatus> decode(
+            Key key, StoreRow row, Optional<StoreRow> status) {
+        return RowCodec.read(
+                key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
     }
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */

@@ -13,7 +13,8 @@ import java.util.Optional;
 public record LeadershipState(Role role, Optional<Epoch> epoch, Optional<String> leader) {
 
     /** Neither leads nor follows. */
-    public static final LeadershipState NONE = new LeadershipState(Role.NONE, Optional.empty(), Optional.empty());
+    public static final LeadershipState NONE =
+            new LeadershipState(Role.NONE, Optional.empty(), Optional.empty());
 
     /** Whether this member is the active master. */
     public boolean isActive() {

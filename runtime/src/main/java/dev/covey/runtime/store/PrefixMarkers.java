@@ -30,6 +30,8 @@ final class PrefixMarkers {
         Bytes enclosing = markerOf(prefix);
         return below.contains(enclosing)
                 ? List.of(inner)
-                : List.of(inner, new KvTransaction.NotModifiedAfter(KeyRange.single(enclosing), since));
+                : List.of(
+                        inner,
+                        new KvTransaction.NotModifiedAfter(KeyRange.single(enclosing), since));
     }
 }

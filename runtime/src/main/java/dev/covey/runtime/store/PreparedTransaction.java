@@ -46,13 +46,16 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
             if (key.isEmpty() || key.compareTo(KeySpaceView.RESERVED) >= 0 || !seen.add(key)) {
                 return Optional.of(new StoreRefusal.Malformed(mutation.key()));
             }
-            bytes += key.length() + (mutation instanceof RowMutation.Put put ? put.value().length : 0L);
+            bytes +=
+                    key.length()
+                            + (mutation instanceof RowMutation.Put put ? put.value().length : 0L);
         }
         if (bytes > StoreTransaction.MAX_BYTES) {
             return Optional.of(new StoreRefusal.TooLarge(bytes));
         }
         return keys.heapBytes() + bytes > QUOTA_BYTES
-                        && transaction.changes().stream().noneMatch(RowMutation.Delete.class::isInstance)
+                        && transaction.changes().stream()
+                                .noneMatch(RowMutation.Delete.class::isInstance)
                 ? Optional.of(new StoreRefusal.NoSpace(keys.heapBytes(), QUOTA_BYTES))
                 : Optional.empty();
     }

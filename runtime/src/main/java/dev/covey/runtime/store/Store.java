@@ -32,9 +32,9 @@ public interface Store {
 
     /**
      * Delivers every later commit that touches a range, in order, each once and whole, one call at
-     * a time. After {@link WatchBatch.CutOff} or {@link WatchBatch.Compacted} nothing more comes: list again
-     * and watch from there. The consumer must not block for long; where it runs is the store's
-     * choice.
+     * a time. After {@link WatchBatch.CutOff} or {@link WatchBatch.Compacted} nothing more comes:
+     * list again and watch from there. The consumer must not block for long; where it runs is the
+     * store's choice.
      *
      * @param after the last revision the caller has seen; 0 for all there is
      * @throws dev.covey.model.ProblemException if this member has too many watches already

@@ -12,7 +12,8 @@ import java.util.Arrays;
  * @param version starts at 1 and is incremented by each put
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are shared with the store, not copied
-public record StoreRow(String key, byte[] value, long createRevision, long modRevision, long version) {
+public record StoreRow(
+        String key, byte[] value, long createRevision, long modRevision, long version) {
 
     /** Converts a key-value pair to a row. */
     public static StoreRow of(KeyValue kv) {

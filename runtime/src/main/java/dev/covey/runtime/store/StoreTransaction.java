@@ -35,7 +35,10 @@ public record StoreTransaction(
 
     /** A transaction without epoch and request id. */
     public static StoreTransaction of(
-            List<CommitCondition> conditions, List<RowMutation> changes, String actor, String reason) {
+            List<CommitCondition> conditions,
+            List<RowMutation> changes,
+            String actor,
+            String reason) {
         return new StoreTransaction(conditions, changes, null, null, actor, reason);
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeySpaceCommit;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
+import dev.covey.kv.KeySpaceCommit;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.util.Set;
@@ -68,7 +68,8 @@ public final class WatchRegistry implements AutoCloseable {
             feeds.forEach(WatchFeed::wake);
             return;
         }
-        for (KeySpaceCommit commit : keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
+        for (KeySpaceCommit commit :
+                keys.commitsAfter(revision, KeyRange.all(), Integer.MAX_VALUE)) {
             feeds.forEach(feed -> feed.offer(commit));
         }
     }

@@ -11,9 +11,9 @@ import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.control.ScriptedStore.Fate;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.time.FakeClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,8 @@ class ControllerEngineTest {
     private record Call(String id, String row) implements Effect {}
 
     /** Copies the rows {@code in/KEY} to {@code out/KEY}. */
-    private record Copier(String name, BiFunction<String, ReconcileContext, ReconcilePlan> judgement)
+    private record Copier(
+            String name, BiFunction<String, ReconcileContext, ReconcilePlan> judgement)
             implements Controller {
         @Override
         public Set<String> inputs() {
@@ -75,7 +76,8 @@ class ControllerEngineTest {
             return ReconcilePlan.NOTHING;
         }
         byte[] value = Bytes.of(wanted).toArray();
-        return ReconcilePlan.of(context.newTransaction().put("out/" + key, value), "copy " + wanted);
+        return ReconcilePlan.of(
+                context.newTransaction().put("out/" + key, value), "copy " + wanted);
     }
 
     private ControllerEngine engine(BiFunction<String, ReconcileContext, ReconcilePlan> judgement) {
@@ -87,8 +89,13 @@ class ControllerEngineTest {
                 };
         ControllerEngine.Ports ports =
                 new ControllerEngine.Ports(
-                        store, new ResourceCache(), new ClusterTime(clock), new SeededIdGenerator(1), executor);
-        ControllerRegistry registry = new ControllerRegistry(List.of(new Copier("copier", judgement)));
+                        store,
+                        new ResourceCache(),
+                        new ClusterTime(clock),
+                        new SeededIdGenerator(1),
+                        executor);
+        ControllerRegistry registry =
+                new ControllerRegistry(List.of(new Copier("copier", judgement)));
         return new ControllerEngine(EPOCH, registry, ports, () -> {}, journal::add).start();
     }
 
@@ -264,7 +271,8 @@ class ControllerEngineTest {
         for (EffectUpdate update : context.news()) {
             if (!(update instanceof EffectUpdate.Progress)) {
                 byte[] value = Bytes.of(update.getClass().getSimpleName()).toArray();
-                return ReconcilePlan.of(context.newTransaction().put("out/" + key + "/end", value), "ended")
+                return ReconcilePlan.of(
+                                context.newTransaction().put("out/" + key + "/end", value), "ended")
                         .with(new Call("never", "in/" + key));
             }
         }
@@ -331,7 +339,8 @@ class ControllerEngineTest {
                         (key, context) -> {
                             context.view().get("r/node/x");
                             return ReconcilePlan.of(
-                                    context.newTransaction().put("r/node/x", new byte[0]), "trespass");
+                                    context.newTransaction().put("r/node/x", new byte[0]),
+                                    "trespass");
                         }));
 
         assertThat(store.transactions).isEmpty();
@@ -343,7 +352,9 @@ class ControllerEngineTest {
         settle(
                 engine(
                         (key, context) ->
-                                ReconcilePlan.of(context.newTransaction().put("out/x", new byte[0]), "blind")));
+                                ReconcilePlan.of(
+                                        context.newTransaction().put("out/x", new byte[0]),
+                                        "blind")));
 
         assertThat(store.transactions).isEmpty();
     }

@@ -4,8 +4,8 @@ import dev.covey.model.Epoch;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.FakeClock;
@@ -62,8 +62,11 @@ public final class EngineFixture {
                     return end;
                 };
         ControllerEngine.Ports ports =
-                new ControllerEngine.Ports(store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
-        return new ControllerEngine(epoch, new ControllerRegistry(controllers), ports, () -> {}, journal::add).start();
+                new ControllerEngine.Ports(
+                        store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
+        return new ControllerEngine(
+                        epoch, new ControllerRegistry(controllers), ports, () -> {}, journal::add)
+                .start();
     }
 
     /** The same member begins a new reign with a new engine. */

@@ -4,19 +4,19 @@ import dev.covey.kv.Bytes;
 import dev.covey.kv.KeyRange;
 import dev.covey.kv.KeySpace;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.WatchBatch;
-import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.CommitCondition;
-import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.CommitOutcome;
-import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -162,7 +162,8 @@ public final class ScriptedStore implements Store, StoreLeadership {
 
     @Override
     public LeadershipState leadershipState() {
-        return new LeadershipState(LeadershipState.Role.LEADER, Optional.of(claimed), Optional.empty());
+        return new LeadershipState(
+                LeadershipState.Role.LEADER, Optional.of(claimed), Optional.empty());
     }
 
     @Override

@@ -3,18 +3,18 @@ package dev.covey.runtime.resource;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeLink;
 import dev.covey.model.MailSettings;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
-import dev.covey.model.NodePorts;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.SealedSecret;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.RouteSpec;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.store.CommitOutcome;
@@ -142,7 +142,9 @@ public final class ResourceSeeder {
 
     /** A resource whose name is its id. */
     public ResourceSeeder create(String id, ResourceSpec spec) {
-        return commit(new TransactionBuilder(store.view()).create(ResourceMeta.first(id, id, BORN), spec));
+        return commit(
+                new TransactionBuilder(store.view())
+                        .create(ResourceMeta.first(id, id, BORN), spec));
     }
 
     /** Changes a specification. */
@@ -154,7 +156,9 @@ public final class ResourceSeeder {
 
     /** Deletes a resource. */
     public ResourceSeeder delete(Type<?, ?> type, String id) {
-        return commit(new TransactionBuilder(store.view()).delete(new Resources(store.view()).require(type, id)));
+        return commit(
+                new TransactionBuilder(store.view())
+                        .delete(new Resources(store.view()).require(type, id)));
     }
 
     /** Writes a status, which is a controller's right where one runs. */
@@ -168,7 +172,9 @@ public final class ResourceSeeder {
             return this;
         }
         CommitOutcome outcome =
-                store.commit(StoreTransaction.of(builder.conditions(), builder.changes(), "seed", "a test"))
+                store.commit(
+                                StoreTransaction.of(
+                                        builder.conditions(), builder.changes(), "seed", "a test"))
                         .toCompletableFuture()
                         .join();
         if (!(outcome instanceof CommitOutcome.Done)) {

@@ -20,7 +20,9 @@ class TransactionBuilderTest {
         StoreView read = store.view();
         seed.status(Kind.ROUTE, "west", new RouteStatus(0, 0));
 
-        seed.commit(new TransactionBuilder(read).delete(new Resources(read).require(Type.ROUTE, "west")));
+        seed.commit(
+                new TransactionBuilder(read)
+                        .delete(new Resources(read).require(Type.ROUTE, "west")));
 
         assertThat(store.view().list(""))
                 .extracting(row -> row.key())

@@ -36,14 +36,16 @@ class RequestLogTest {
                         LeaderClaim.of(before).orElseThrow(),
                         before);
         assertThat(pruned.execute(delayed.txn())).isEmpty();
-        assertThat(delayed.explainFailure(pruned)).isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(delayed.explainFailure(pruned))
+                .isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
     }
 
     @Test
     void aRestoreForgetsRequestsAndTheClaim() {
         RequestId old = applied("old");
         KeySpace next = StoreIncarnation.next(store.view().keys());
-        assertThat(RequestLog.outcome(next, old)).contains(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(RequestLog.outcome(next, old))
+                .contains(new CommitOutcome.Unknown(Optional.of(old)));
         assertThat(LeaderClaim.of(next)).isEmpty();
         assertThat(StoreIncarnation.of(next)).isEqualTo(2);
     }

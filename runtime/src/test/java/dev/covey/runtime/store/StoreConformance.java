@@ -79,7 +79,9 @@ public abstract class StoreConformance {
     @Test
     void theChangesOfATransactionHappenAllAtOneRevisionOrNotAtAll() {
         long revision = done(store(), put("a", "1"), put("b", "1"));
-        assertThat(store().view().list("")).extracting(StoreRow::modRevision).containsOnly(revision);
+        assertThat(store().view().list(""))
+                .extracting(StoreRow::modRevision)
+                .containsOnly(revision);
         CommitCondition stale = new CommitCondition.RowAt("a", revision - 1);
         assertThat(refused(store(), change(stale, put("a", "2"), delete("b"))))
                 .isEqualTo(new StoreRefusal.Conflict(Optional.of(stale)));
@@ -103,12 +105,14 @@ public abstract class StoreConformance {
     @Test
     void aTransactionAssertsThePrefixesThatItRead() {
         done(store(), put("p/a", "1"), put("p/b", "1"), put("q", "1"));
-        CommitCondition unchanged = new CommitCondition.PrefixUnchanged("p/", store().view().revision());
+        CommitCondition unchanged =
+                new CommitCondition.PrefixUnchanged("p/", store().view().revision());
         done(store(), change(unchanged, put("q", "2")));
         done(store(), delete("p/a"));
         assertThat(refused(store(), change(unchanged, put("q", "3"))))
                 .isEqualTo(new StoreRefusal.Conflict(Optional.of(unchanged)));
-        CommitCondition afterDelete = new CommitCondition.PrefixUnchanged("p/", store().view().revision());
+        CommitCondition afterDelete =
+                new CommitCondition.PrefixUnchanged("p/", store().view().revision());
         done(store(), put("p/c", "1"));
         assertThat(refused(store(), change(afterDelete, put("q", "3"))))
                 .isInstanceOf(StoreRefusal.Conflict.class);
@@ -129,7 +133,8 @@ public abstract class StoreConformance {
 
     @Test
     void aRequestIdIsAppliedOnce() {
-        RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
+        RequestId id =
+                RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         assertThat(store().view().outcomeOf(id)).isEmpty();
         long revision = done(store(), change(put("a", "1")).withId(id));
         done(store(), put("a", "2"));
@@ -154,7 +159,8 @@ public abstract class StoreConformance {
 
     @Test
     void aRefusedTransactionMayBeBuiltAnewUnderTheSameId() {
-        RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
+        RequestId id =
+                RequestId.of("test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         CommitCondition absent = new CommitCondition.RowAt("a", 0);
         done(store(), put("a", "1"));
         assertThat(refused(store(), change(absent, put("a", "2")).withId(id)))
@@ -189,7 +195,10 @@ public abstract class StoreConformance {
                 .isEqualTo(new StoreRefusal.TooMany(StoreTransaction.MAX_CHANGES + 1));
         int most = StoreTransaction.MAX_BYTES - 100;
         done(store(), new RowMutation.Put("big", StoreTestDsl.bytes(most)));
-        assertThat(refused(store(), change(new RowMutation.Put("big", StoreTestDsl.bytes(most + 100)))))
+        assertThat(
+                        refused(
+                                store(),
+                                change(new RowMutation.Put("big", StoreTestDsl.bytes(most + 100)))))
                 .isInstanceOf(StoreRefusal.TooLarge.class);
         assertThat(refused(store(), change(put("a", "1"), put("a", "2"))))
                 .isEqualTo(new StoreRefusal.Malformed("a"));
@@ -201,7 +210,9 @@ public abstract class StoreConformance {
     }
 
     private static RowMutation[] puts(int count) {
-        return IntStream.range(0, count).mapToObj(i -> put("k" + i, "")).toArray(RowMutation[]::new);
+        return IntStream.range(0, count)
+                .mapToObj(i -> put("k" + i, ""))
+                .toArray(RowMutation[]::new);
     }
 
     @Test

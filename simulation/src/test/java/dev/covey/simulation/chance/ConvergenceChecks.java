@@ -10,8 +10,8 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.worker.SimulatedAgent;
 import dev.covey.simulation.worker.SimulatedCore;
 import java.util.ArrayList;
@@ -123,7 +123,9 @@ final class ConvergenceChecks {
         for (Resource<UserSpec, UserStatus> user : store.list(Type.USER)) {
             long number = user.spec().number();
             long counted = counted(store, number);
-            long due = sum(simulation, SimulatedCore::carried, number) - sum(simulation, SimulatedCore::lost, number);
+            long due =
+                    sum(simulation, SimulatedCore::carried, number)
+                            - sum(simulation, SimulatedCore::lost, number);
             check(
                     counted == due,
                     "%s: %d bytes counted of %d".formatted(user.name(), counted, due));
@@ -135,7 +137,10 @@ final class ConvergenceChecks {
         return counter.up() + counter.down();
     }
 
-    static long sum(ClusterSimulation simulation, Function<SimulatedCore, Map<Long, Long>> figures, long number) {
+    static long sum(
+            ClusterSimulation simulation,
+            Function<SimulatedCore, Map<Long, Long>> figures,
+            long number) {
         return simulation.machines().stream()
                 .mapToLong(m -> figures.apply(m.core()).getOrDefault(number, 0L))
                 .sum();

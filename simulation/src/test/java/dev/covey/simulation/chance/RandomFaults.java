@@ -1,8 +1,8 @@
 package dev.covey.simulation.chance;
 
 import dev.covey.runtime.time.SingletonTimeouts;
-import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.store.MasterStore;
 import java.time.Duration;
 import java.util.List;

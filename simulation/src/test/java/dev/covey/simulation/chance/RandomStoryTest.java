@@ -43,7 +43,8 @@ final class RandomStoryTest {
 
     @Test
     void theSameSeedTellsTheSameStory() {
-        assertThat(RandomStory.play(7, InjectedBug.NONE)).isEqualTo(RandomStory.play(7, InjectedBug.NONE));
+        assertThat(RandomStory.play(7, InjectedBug.NONE))
+                .isEqualTo(RandomStory.play(7, InjectedBug.NONE));
     }
 
     /**

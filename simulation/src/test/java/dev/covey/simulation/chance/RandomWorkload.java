@@ -2,8 +2,8 @@ package dev.covey.simulation.chance;
 
 import dev.covey.model.Problem;
 import dev.covey.simulation.ClusterSimulation;
-import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.client.ScriptLine;
+import dev.covey.simulation.client.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,7 +100,8 @@ final class RandomWorkload {
                     doubtful = true;
                     askAgain();
                 }
-                case SimulatedClient.Result.Refused(Problem.Unavailable _) when doubtful -> askAgain();
+                case SimulatedClient.Result.Refused(Problem.Unavailable _) when doubtful ->
+                        askAgain();
                 case SimulatedClient.Result.Refused(Problem.AlreadyExists exists) when alone ->
                         breaches.add("the same was done twice: " + words + ": " + exists.message());
                 case SimulatedClient.Result.Refused _ when !doubtful -> refused.run();

@@ -5,8 +5,8 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.worker.SimulatedCore;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +29,8 @@ final class SafetyInvariants {
     /** What one life of a core serves: numbers of users by inbound. */
     private record Serving(String life, Map<String, Set<Long>> users) {}
 
-    SafetyInvariants(ClusterSimulation simulation, RandomWorkload workload, ConcurrentWriters writers) {
+    SafetyInvariants(
+            ClusterSimulation simulation, RandomWorkload workload, ConcurrentWriters writers) {
         this.simulation = simulation;
         this.workload = workload;
         this.writers = writers;

@@ -1,18 +1,18 @@
 package dev.covey.simulation.client;
 
-import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.LeadershipState;
-import dev.covey.simulation.trace.SimulationTrace;
-import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.master.SimulatedMaster;
 import dev.covey.simulation.network.SimulatedNetwork;
 import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.simulation.trace.SimulationTrace;
+import dev.covey.simulation.trace.TraceNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -129,15 +129,21 @@ public final class SimulatedClient {
         }
 
         private void run(Office office, String at, String from) {
-            IdempotencyKey key = new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
+            IdempotencyKey key =
+                    new IdempotencyKey(
+                            request.id(), request.words().getBytes(StandardCharsets.UTF_8));
             office.master()
                     .commands()
                     .run(ACTOR, key, request.command())
-                    .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));
+                    .whenComplete(
+                            (commandResult, failure) -> ended(at, from, commandResult, failure));
         }
 
         private void ended(
-                String at, String from, @Nullable CommandResult commandResult, @Nullable Throwable failure) {
+                String at,
+                String from,
+                @Nullable CommandResult commandResult,
+                @Nullable Throwable failure) {
             try {
                 answer(at, from, result(commandResult, failure));
             } catch (RuntimeException e) {
@@ -165,7 +171,8 @@ public final class SimulatedClient {
                 "Expected an active master, but " + why + ".", Duration.ofSeconds(1));
     }
 
-    private static Result result(@Nullable CommandResult commandResult, @Nullable Throwable failure) {
+    private static Result result(
+            @Nullable CommandResult commandResult, @Nullable Throwable failure) {
         if (commandResult != null) {
             return new Result.Made(commandResult);
         }
@@ -183,7 +190,8 @@ public final class SimulatedClient {
 
     private String shown(Result result) {
         return switch (result) {
-            case Result.Made(var commandResult) -> commandResult.repeated() ? "was done before" : "done";
+            case Result.Made(var commandResult) ->
+                    commandResult.repeated() ? "was done before" : "done";
             case Result.Refused(var problem) -> "refused: " + in.names().in(problem.message());
             case Result.Unknown(var why) -> "unknown: " + why;
         };

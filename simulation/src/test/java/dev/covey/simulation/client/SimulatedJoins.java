@@ -1,18 +1,18 @@
 package dev.covey.simulation.client;
 
-import dev.covey.model.json.EnumNames;
+import dev.covey.master.membership.CreateJoinString;
+import dev.covey.master.membership.DecideJoin;
+import dev.covey.master.membership.JoinCandidate;
+import dev.covey.master.membership.JoinNode;
+import dev.covey.master.membership.RequestJoinApproval;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
-import dev.covey.master.membership.CreateJoinString;
-import dev.covey.master.membership.RequestJoinApproval;
-import dev.covey.master.membership.DecideJoin;
-import dev.covey.master.membership.JoinNode;
-import dev.covey.master.membership.JoinCandidate;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringSpec.Admission;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.runtime.ids.IdGenerator;

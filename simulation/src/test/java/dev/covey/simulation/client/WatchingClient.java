@@ -4,13 +4,13 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.WatchBatch;
+import dev.covey.simulation.time.VirtualTimeScheduler;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
-import dev.covey.simulation.time.VirtualTimeScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +34,8 @@ public final class WatchingClient {
     private final Set<String> users = new TreeSet<>();
 
     /** Lists, and watches from there. */
-    public WatchingClient(Store store, VirtualTimeScheduler scheduler, SimulationTrace trace, TraceNames names) {
+    public WatchingClient(
+            Store store, VirtualTimeScheduler scheduler, SimulationTrace trace, TraceNames names) {
         this.store = store;
         this.scheduler = scheduler;
         this.trace = trace;

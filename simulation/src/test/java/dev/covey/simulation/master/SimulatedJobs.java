@@ -1,9 +1,9 @@
 package dev.covey.simulation.master;
 
 import dev.covey.master.elastic.CreateElasticCluster;
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

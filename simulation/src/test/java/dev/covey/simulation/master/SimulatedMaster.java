@@ -1,25 +1,25 @@
 package dev.covey.simulation.master;
 
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.RequestBodySource;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.RequestTarget;
-import dev.covey.master.platform.api.StoreReader;
-import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterContext;
-import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
-import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.store.MasterStore;
+import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.time.SimulatedProcess;
-import dev.covey.simulation.worker.SimulatedHardware;
 import dev.covey.simulation.worker.SimulatedCertificates;
+import dev.covey.simulation.worker.SimulatedHardware;
 import dev.covey.wire.server.AgentStreamAcceptor;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -42,7 +42,11 @@ public final class SimulatedMaster {
 
     /** Starts the management on a store. */
     public SimulatedMaster(
-            SimulatedHardware body, MasterStore store, SimulatedQuorum group, JobRegistry jobs, SimulatedProcess process) {
+            SimulatedHardware body,
+            MasterStore store,
+            SimulatedQuorum group,
+            JobRegistry jobs,
+            SimulatedProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
         ResourceCache cache = new ResourceCache();
@@ -68,7 +72,8 @@ public final class SimulatedMaster {
     private MasterContext.Secrets secrets() {
         return new MasterContext.Secrets(
                 (row, secret) -> ResourceSeeder.open(secret),
-                (node, request, keys) -> CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
+                (node, request, keys) ->
+                        CompletableFuture.completedStage(SimulatedCertificates.issue(time.now())),
                 SimulatedCertificates::sign);
     }
 

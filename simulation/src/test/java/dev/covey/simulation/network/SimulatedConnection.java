@@ -1,12 +1,12 @@
 package dev.covey.simulation.network;
 
-import dev.covey.wire.server.AgentStream;
 import dev.covey.simulation.time.SimulatedProcess;
 import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.server.AuthenticatedNode;
+import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AgentStreamAcceptor;
+import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Said;
@@ -51,12 +51,19 @@ public final class SimulatedConnection {
     private int onTheWay;
 
     /** Dials from an agent to a machine's port. */
-    public SimulatedConnection(SimulatedNetwork network, AuthenticatedNode node, End agent, String machine, MasterStreamListener toAgent) {
+    public SimulatedConnection(
+            SimulatedNetwork network,
+            AuthenticatedNode node,
+            End agent,
+            String machine,
+            MasterStreamListener toAgent) {
         this.node = node;
         this.machine = machine;
         this.agent = agent;
         this.toAgent = toAgent;
-        this.up = new SimulatedPipe(network, agent.machine(), machine, () -> agentHears("it was lost"));
+        this.up =
+                new SimulatedPipe(
+                        network, agent.machine(), machine, () -> agentHears("it was lost"));
         this.down = new SimulatedPipe(network, machine, agent.machine(), this::masterHears);
     }
 

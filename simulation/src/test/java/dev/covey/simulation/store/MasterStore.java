@@ -1,19 +1,19 @@
 package dev.covey.simulation.store;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.WatchBatch;
-import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.memory.MemoryStore;
-import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.simulation.trace.SimulationTrace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,11 @@ public final class MasterStore implements Store, StoreLeadership {
 
     /** The door of a member for a process that has just begun. */
     public MasterStore(
-            String member, SimulatedRaftGroup group, SimulatedProcess process, SimulationTrace trace, EpochWriterChecker checker) {
+            String member,
+            SimulatedRaftGroup group,
+            SimulatedProcess process,
+            SimulationTrace trace,
+            EpochWriterChecker checker) {
         this.member = member;
         this.inner = group.cluster().store(member);
         this.bug = group.flaw();
@@ -67,7 +71,8 @@ public final class MasterStore implements Store, StoreLeadership {
     /** It hears again, first of all what it missed. */
     public void undeafen() {
         deaf = false;
-        listeners.forEach(listener -> process.later(HOP, () -> listener.accept(inner.leadershipState())));
+        listeners.forEach(
+                listener -> process.later(HOP, () -> listener.accept(inner.leadershipState())));
     }
 
     /** From now on changes wait in front of the process's watches. */
@@ -116,7 +121,8 @@ public final class MasterStore implements Store, StoreLeadership {
                 MAX_WRITE,
                 () ->
                         answer.complete(
-                                new CommitOutcome.Unknown(Optional.ofNullable(request.requestId()))));
+                                new CommitOutcome.Unknown(
+                                        Optional.ofNullable(request.requestId()))));
         return answer.thenApply(
                 known -> {
                     note(request, known);
@@ -225,7 +231,10 @@ public final class MasterStore implements Store, StoreLeadership {
         private boolean lost;
         private boolean closed;
 
-        SlowWatch(int number, Consumer<WatchBatch> consumer, Function<Consumer<WatchBatch>, StoreWatch> opening) {
+        SlowWatch(
+                int number,
+                Consumer<WatchBatch> consumer,
+                Function<Consumer<WatchBatch>, StoreWatch> opening) {
             this.rank = " watch %06d".formatted(number);
             this.consumer = consumer;
             this.inner = opening.apply(this::take);

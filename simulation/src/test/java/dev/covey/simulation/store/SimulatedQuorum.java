@@ -2,8 +2,8 @@ package dev.covey.simulation.store;
 
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
@@ -73,7 +73,8 @@ public final class SimulatedQuorum implements QuorumMembership {
     @Override
     public CompletionStage<Void> promote(Set<String> nodes) {
         return change(
-                nodes, () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
+                nodes,
+                () -> new TreeSet<>(nodes).forEach(node -> group.seat(node, VotingRole.VOTER)));
     }
 
     @Override

@@ -12,9 +12,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.memory.MemoryCluster;
-import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.network.SimulatedNetwork;
 import dev.covey.simulation.time.VirtualTimeScheduler;
+import dev.covey.simulation.trace.SimulationTrace;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -65,7 +65,10 @@ public final class SimulatedRaftGroup {
 
     /** What a group lives in. */
     public record Surroundings(
-            VirtualTimeScheduler scheduler, SimulatedNetwork network, SimulationTrace trace, EpochWriterChecker checker) {}
+            VirtualTimeScheduler scheduler,
+            SimulatedNetwork network,
+            SimulationTrace trace,
+            EpochWriterChecker checker) {}
 
     /** A group whose members can all be reached; nobody leads. */
     public SimulatedRaftGroup(Surroundings in, List<String> members, Running running) {

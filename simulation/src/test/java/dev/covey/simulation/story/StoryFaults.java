@@ -5,8 +5,8 @@ import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.time.ClusterTimeEstimate;
 import dev.covey.model.Epoch;
 import dev.covey.model.Kind;
-import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.store.MasterStore;
 import java.io.IOException;
@@ -101,7 +101,10 @@ final class StoryFaults {
                 line.after("from")
                         .map(List::of)
                         .orElseGet(
-                                () -> simulation.machines().stream().map(SimulatedMachine::name).toList());
+                                () ->
+                                        simulation.machines().stream()
+                                                .map(SimulatedMachine::name)
+                                                .toList());
         for (String other : others) {
             if (!other.equals(one)) {
                 link.accept(one, other);

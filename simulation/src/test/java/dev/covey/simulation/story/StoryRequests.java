@@ -1,16 +1,16 @@
 package dev.covey.simulation.story;
 
-import dev.covey.model.json.EnumNames;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.model.json.EnumNames;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.client.ScriptLine;
 import dev.covey.simulation.client.SimulatedClient;
 import dev.covey.simulation.client.WatchingClient;
-import dev.covey.simulation.client.ScriptLine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,8 +119,7 @@ final class StoryRequests {
                 readResult.staleSeconds().isPresent()
                         ? "stale for %d seconds".formatted(readResult.staleSeconds().getAsLong())
                         : "up to date";
-        String state =
-                user.status().map(s -> EnumNames.of(s.state())).orElse("new");
+        String state = user.status().map(s -> EnumNames.of(s.state())).orElse("new");
         simulation
                 .chronicle()
                 .say(

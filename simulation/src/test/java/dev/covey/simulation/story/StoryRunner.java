@@ -1,8 +1,8 @@
 package dev.covey.simulation.story;
 
-import dev.covey.model.json.EnumNames;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InstanceClass;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.ClusterSimulation;
@@ -127,8 +127,7 @@ public final class StoryRunner {
     }
 
     private static InstanceClass kind(ScriptLine line) {
-        return EnumNames.parse(
-                "class", line.after("class").orElseThrow(), InstanceClass.class);
+        return EnumNames.parse("class", line.after("class").orElseThrow(), InstanceClass.class);
     }
 
     private void inbound(ScriptLine line) {
@@ -152,7 +151,8 @@ public final class StoryRunner {
     private void user(ScriptLine line) {
         long limit = line.after("limit").map(Long::parseLong).orElse(0L);
         Optional<Instant> expiry =
-                line.after("expires").map(after -> NodeClock.BEGINNING.plus(ScriptLine.duration(after)));
+                line.after("expires")
+                        .map(after -> NodeClock.BEGINNING.plus(ScriptLine.duration(after)));
         String[] routes = line.after("route").stream().toArray(String[]::new);
         ResourceSeeder seed = simulation().seed();
         seed.create(line.at(1), ResourceSeeder.userSpec(++users, limit, expiry, routes));

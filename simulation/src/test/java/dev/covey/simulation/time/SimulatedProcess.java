@@ -32,7 +32,11 @@ public final class SimulatedProcess implements StepScheduler {
      * @param name of its machine: decides who goes first at one moment
      * @param faults is told of what a step threw, which must not happen
      */
-    public SimulatedProcess(VirtualTimeScheduler scheduler, String name, NodeClock clock, Consumer<Throwable> faults) {
+    public SimulatedProcess(
+            VirtualTimeScheduler scheduler,
+            String name,
+            NodeClock clock,
+            Consumer<Throwable> faults) {
         this.scheduler = scheduler;
         this.name = name;
         this.clock = clock;

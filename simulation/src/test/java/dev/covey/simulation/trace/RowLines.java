@@ -17,16 +17,16 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.RouteStatus;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.RouteStatus;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
-import dev.covey.model.json.EnumNames;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -232,7 +232,8 @@ public final class RowLines {
             return;
         }
         long now = UsageCounter.read(change.row().get()).weighted();
-        long before = change.previous().map(UsageCounter::read).map(UsageCounter::weighted).orElse(0L);
+        long before =
+                change.previous().map(UsageCounter::read).map(UsageCounter::weighted).orElse(0L);
         trace.say(who, "counted %d bytes more, %d in all".formatted(now - before, now));
     }
 

@@ -6,29 +6,29 @@ import dev.covey.agent.desired.DesiredStateLog;
 import dev.covey.agent.disk.AppendOnlyLog;
 import dev.covey.agent.host.ControlGroups;
 import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.instance.ContainerReconciler;
 import dev.covey.agent.instance.DiskQuotaEnforcer;
 import dev.covey.agent.instance.InstanceLoadSampler;
-import dev.covey.agent.instance.ContainerReconciler;
 import dev.covey.agent.instance.RestartRequests;
-import dev.covey.agent.watchdog.SingletonLeases;
-import dev.covey.agent.meter.UsageJournal;
 import dev.covey.agent.meter.HeartbeatMetrics;
 import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.meter.UsageJournal;
 import dev.covey.agent.report.StatusReporter;
-import dev.covey.agent.session.NodeRequestListener;
 import dev.covey.agent.session.MasterAddressBook;
-import dev.covey.agent.session.RoleAssignmentListener;
 import dev.covey.agent.session.MasterConnector;
 import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.session.NodeRequestListener;
+import dev.covey.agent.session.RoleAssignmentListener;
 import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.SingletonLeases;
 import dev.covey.agent.worker.VpnReconciler;
 import dev.covey.master.wiring.StepScheduler;
-import dev.covey.model.HostPort;
 import dev.covey.model.Epoch;
+import dev.covey.model.HostPort;
 import dev.covey.model.NodeRole;
 import dev.covey.runtime.task.StepLoop;
-import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.wire.client.MasterDialer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +57,8 @@ public final class SimulatedAgent {
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> told = new HashSet<>();
     private Optional<TrafficMeter> meter = Optional.empty();
-    private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
+    private MasterConnector.ConnectionStatus before =
+            new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
     /**
      * Starts an agent.
@@ -101,7 +102,9 @@ public final class SimulatedAgent {
                         time,
                         leases,
                         Optional.empty());
-        this.connector = new MasterConnector(dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
+        this.connector =
+                new MasterConnector(
+                        dialer, book(roles.contains(NodeRole.MASTER)), dependencies, this::removed);
         DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
         StepScheduler.StepHandle talking = process.start("session", watched(connector));
         connector.onWork(talking::wake);
@@ -114,10 +117,13 @@ public final class SimulatedAgent {
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);
             StepScheduler.StepHandle leading =
-                    process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
+                    process.start(
+                            "balancers",
+                            new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
+            TrafficMeter reading =
+                    new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);
@@ -134,7 +140,8 @@ public final class SimulatedAgent {
                         () -> connector.status().live(),
                         new RestartRequests(),
                         leases,
-                        new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
+                        new InstanceLoadSampler(
+                                new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers())),
                 report,
                 body.disk().shelf("instances"));
@@ -157,7 +164,8 @@ public final class SimulatedAgent {
         Optional<MasterAddressBook.LocalMaster> own =
                 master
                         ? Optional.of(
-                                new MasterAddressBook.LocalMaster(body.machine(), new HostPort("127.0.0.1", 8444)))
+                                new MasterAddressBook.LocalMaster(
+                                        body.machine(), new HostPort("127.0.0.1", 8444)))
                         : Optional.empty();
         return new MasterAddressBook(body.disk().shelf("masters"), body.papers(), own);
     }

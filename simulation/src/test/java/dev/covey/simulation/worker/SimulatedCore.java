@@ -160,7 +160,9 @@ public final class SimulatedCore implements VpnDriver {
         gates.forEach(
                 (id, gate) ->
                         served.put(
-                                id, new Served(gate.inbound().fingerprint(), Map.copyOf(gate.users()))));
+                                id,
+                                new Served(
+                                        gate.inbound().fingerprint(), Map.copyOf(gate.users()))));
         return served;
     }
 

@@ -5,7 +5,13 @@ import dev.covey.simulation.time.NodeClock;
 
 /** What of a machine outlives its processes. */
 public record SimulatedHardware(
-        String machine, NodeClock clock, IdGenerator ids, SimulatedDisk disk, SimulatedCore core, SimulatedContainers containers, SimulatedBalancers balancers) {
+        String machine,
+        NodeClock clock,
+        IdGenerator ids,
+        SimulatedDisk disk,
+        SimulatedCore core,
+        SimulatedContainers containers,
+        SimulatedBalancers balancers) {
 
     /** Its certificate. */
     public SimulatedCertificates papers() {

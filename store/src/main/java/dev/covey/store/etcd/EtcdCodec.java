@@ -79,7 +79,8 @@ final class EtcdCodec {
 
     static KvTransaction.Write decode(Rpc.Event event) {
         KeyValue kv = decode(event.getKv());
-        return new KvTransaction.Write(kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
+        return new KvTransaction.Write(
+                kv.key(), event.getType() == Rpc.Event.Type.PUT ? kv.value() : null);
     }
 
     private static Bytes verified(Bytes key, ByteString stored) {

@@ -75,7 +75,8 @@ final class FlowMultiplexer {
     }
 
     /** Sends data, blocking while the flow's window is full. */
-    void sendData(MultipathFlow flow, ByteString content, Parcel.End end) throws InterruptedException {
+    void sendData(MultipathFlow flow, ByteString content, Parcel.End end)
+            throws InterruptedException {
         flow.enqueue(content, end).map(FlowMultiplexer::frame).ifPresent(this::send);
     }
 

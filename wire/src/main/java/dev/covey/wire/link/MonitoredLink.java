@@ -117,6 +117,7 @@ final class MonitoredLink {
 
     /** Returns the link's health for display. */
     LinkHealth health(boolean carries, long now) {
-        return new LinkHealth(address, isHealthy(now), carries, estimator.roundTrip(), estimator.late(now));
+        return new LinkHealth(
+                address, isHealthy(now), carries, estimator.roundTrip(), estimator.late(now));
     }
 }

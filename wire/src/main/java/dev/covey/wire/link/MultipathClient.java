@@ -30,8 +30,10 @@ public final class MultipathClient implements AutoCloseable {
 
     private final String node;
     private final Dependencies dependencies;
-    private final FlowMultiplexer multiplexer = new FlowMultiplexer((multiplexer, flow) -> multiplexer.abort(flow));
-    private final Map<ForwardedService, LoopbackListener> listeners = new EnumMap<>(ForwardedService.class);
+    private final FlowMultiplexer multiplexer =
+            new FlowMultiplexer((multiplexer, flow) -> multiplexer.abort(flow));
+    private final Map<ForwardedService, LoopbackListener> listeners =
+            new EnumMap<>(ForwardedService.class);
     private List<MonitoredLink> links = List.of();
     private String process = "";
     private long flows;
@@ -74,7 +76,11 @@ public final class MultipathClient implements AutoCloseable {
                                         before.stream()
                                                 .filter(link -> link.address().equals(address))
                                                 .findFirst()
-                                                .orElseGet(() -> new MonitoredLink(address, dependencies.silence)))
+                                                .orElseGet(
+                                                        () ->
+                                                                new MonitoredLink(
+                                                                        address,
+                                                                        dependencies.silence)))
                         .toList();
         before.stream()
                 .filter(link -> !links.contains(link))

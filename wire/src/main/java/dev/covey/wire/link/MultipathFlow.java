@@ -97,7 +97,8 @@ final class MultipathFlow {
         if (parcel.getNumber() <= inOrder) {
             return true; // duplicate
         }
-        if (parcel.getNumber() > delivered + WINDOW || parcel.getContent().size() > MAX_PARCEL_BYTES) {
+        if (parcel.getNumber() > delivered + WINDOW
+                || parcel.getContent().size() > MAX_PARCEL_BYTES) {
             return false;
         }
         early.put(parcel.getNumber(), parcel);

@@ -41,7 +41,8 @@ public final class MultipathServer {
      * @param threads each connection blocks two for its lifetime
      * @param process a random id of this process
      */
-    public MultipathServer(Map<ForwardedService, HostPort> doors, Executor threads, String process) {
+    public MultipathServer(
+            Map<ForwardedService, HostPort> doors, Executor threads, String process) {
         this.services = Map.copyOf(doors);
         this.threads = threads;
         this.process = process;
@@ -58,7 +59,8 @@ public final class MultipathServer {
     }
 
     private PeerStreams newPeerStreams() {
-        FlowMultiplexer multiplexer = new FlowMultiplexer((where, flow) -> threads.execute(() -> forward(flow, where)));
+        FlowMultiplexer multiplexer =
+                new FlowMultiplexer((where, flow) -> threads.execute(() -> forward(flow, where)));
         return new PeerStreams(multiplexer, ConcurrentHashMap.newKeySet());
     }
 

@@ -66,7 +66,8 @@ final class AgentPortConnections {
         if (tls == null || !tls.handshakeFuture().isSuccess()) {
             return Optional.empty();
         }
-        Optional<String> node = PeerIdentity.of(tls.engine().getSession()).map(peer -> peer.name().id());
+        Optional<String> node =
+                PeerIdentity.of(tls.engine().getSession()).map(peer -> peer.name().id());
         node.ifPresent(connection.attr(NODE)::set);
         return node;
     }

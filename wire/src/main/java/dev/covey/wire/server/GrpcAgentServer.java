@@ -167,7 +167,8 @@ public final class GrpcAgentServer implements AutoCloseable {
             }
             String address =
                     String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-            AuthenticatedNode node = new AuthenticatedNode(peer.get().name().id(), peer.get().keyPin(), address);
+            AuthenticatedNode node =
+                    new AuthenticatedNode(peer.get().name().id(), peer.get().keyPin(), address);
             Context context = Context.current().withValue(CALLER, node);
             return Contexts.interceptCall(context, call, headers, next);
         }

@@ -1,7 +1,5 @@
 package dev.covey.wire.server;
 
-import dev.covey.wire.client.MasterStream;
-import dev.covey.wire.client.MasterStreamListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,18 +11,20 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.tls.ExpectedPeer;
-import dev.covey.pki.tls.ReloadableCredentials;
-import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.client.GrpcDialer;
-import dev.covey.wire.request.BlockingBidiStream;
+import dev.covey.wire.client.MasterStream;
+import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.link.MultipathServer;
+import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Heartbeat;
@@ -65,7 +65,8 @@ class GrpcAgentServerTest {
     private final Hall hall = new Hall();
     private final MultipathServer links = new MultipathServer(Map.of(), Runnable::run, "");
     private final List<String> answers = new CopyOnWriteArrayList<>();
-    private final BlockingQueue<BlockingBidiStream<Said, Told>> exchanges = new LinkedBlockingQueue<>();
+    private final BlockingQueue<BlockingBidiStream<Said, Told>> exchanges =
+            new LinkedBlockingQueue<>();
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private GrpcDialer dialer;
     private GrpcAgentServer server;
@@ -100,7 +101,8 @@ class GrpcAgentServerTest {
     private NodeIdentity identity(String node) {
         P256Key key = P256Key.generate();
         var request = SigningRequest.read(SigningRequest.create(key));
-        var order = CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
+        var order =
+                CertificateTemplate.node("c1", node, request.key(), Set.of(), Set.of("127.0.0.1"));
         return new NodeIdentity(
                 key, authority.issue(order, NOW, RANDOM), TrustBundle.of(authority.certificate()));
     }

@@ -53,7 +53,8 @@ final class BackendMetrics {
                 servers.stream()
                         .collect(
                                 Collectors.toMap(
-                                        HaproxyRuntimeApi.Server::name, HaproxyRuntimeApi.Server::requests));
+                                        HaproxyRuntimeApi.Server::name,
+                                        HaproxyRuntimeApi.Server::requests));
         loads = List.copyOf(now);
     }
 

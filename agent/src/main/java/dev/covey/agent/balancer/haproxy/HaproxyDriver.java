@@ -80,7 +80,10 @@ public final class HaproxyDriver implements LoadBalancerDriver {
         for (String gone : known()) {
             if (!balancers.contains(gone)) {
                 HaproxyLoadBalancer own = processes.remove(gone);
-                (own == null ? new HaproxyLoadBalancer(Path.of(""), directory.resolve(gone), clock) : own)
+                (own == null
+                                ? new HaproxyLoadBalancer(
+                                        Path.of(""), directory.resolve(gone), clock)
+                                : own)
                         .close();
             }
         }

@@ -61,7 +61,9 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                 syncMembers(balancer);
                 process.start(
                         balancer,
-                        api.servers().values().stream().filter(HaproxyRuntimeApi.Server::isUp).toList());
+                        api.servers().values().stream()
+                                .filter(HaproxyRuntimeApi.Server::isUp)
+                                .toList());
             }
             syncMembers(balancer);
             return statuses(balancer);
@@ -74,12 +76,14 @@ final class HaproxyLoadBalancer implements AutoCloseable {
      * Runs the first checks with the ports closed. A client that is refused tries the other load
      * balancer; one that gets a 503 does not.
      */
-    private void checkBeforeListening(BalancerItem balancer) throws IOException, LoadBalancerException {
+    private void checkBeforeListening(BalancerItem balancer)
+            throws IOException, LoadBalancerException {
         process.start(balancer.toBuilder().clearPort().clearTlsPort().build(), List.of());
         syncMembers(balancer);
         for (int i = 0;
                 i < FIRST_CHECKS.dividedBy(POLL)
-                        && !api.servers().values().stream().allMatch(HaproxyRuntimeApi.Server::isUp);
+                        && !api.servers().values().stream()
+                                .allMatch(HaproxyRuntimeApi.Server::isUp);
                 i++) {
             TaskRunner.pause(POLL);
         }
@@ -132,7 +136,8 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         }
     }
 
-    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
+    private void syncMembers(
+            MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
             throws IOException {
         Optional<String> address = resolve(member);
         if (server == null) {

@@ -140,7 +140,8 @@ final class HaproxyProcess {
         Files.deleteIfExists(socket);
     }
 
-    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) throws IOException {
+    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy)
+            throws IOException {
         SecretFile.ensurePrivateDirectory(directory);
         writeCertificates(balancer);
         String text =

@@ -104,12 +104,14 @@ record HaproxyRuntimeApi(Path socket) {
 
     private static String address(String said) throws UnknownHostException {
         int colon = said.lastIndexOf(':');
-        return HaproxyLoadBalancer.address(said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
+        return HaproxyLoadBalancer.address(
+                said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
     }
 
     /** Returns all servers of the backend by name. */
     Map<String, Server> servers() throws IOException {
-        List<String> lines = execute("show stat " + HaproxyConfig.BACKEND + " 4 -1").lines().toList();
+        List<String> lines =
+                execute("show stat " + HaproxyConfig.BACKEND + " 4 -1").lines().toList();
         Map<String, Server> servers = new LinkedHashMap<>();
         List<String> names =
                 lines.isEmpty()

@@ -1,7 +1,7 @@
 package dev.covey.agent.driver.xray;
 
-import dev.covey.agent.host.TcpFlow;
 import dev.covey.agent.host.SocketDiag;
+import dev.covey.agent.host.TcpFlow;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

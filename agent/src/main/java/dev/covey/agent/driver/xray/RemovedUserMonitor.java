@@ -60,7 +60,8 @@ final class RemovedUserMonitor {
                                 growing.add(e.getKey());
                             }
                             watchedUser.last = now;
-                            watchedUser.readingsLeft = grew ? READINGS - 1 : watchedUser.readingsLeft - 1;
+                            watchedUser.readingsLeft =
+                                    grew ? READINGS - 1 : watchedUser.readingsLeft - 1;
                             return watchedUser.readingsLeft <= 0;
                         });
         return growing;

@@ -180,7 +180,10 @@ public final class XrayDriver implements VpnDriver {
             tagsOf(tag.id()).add(tag);
             admitted.put(tag.id(), new HashSet<>(users.keySet()));
             // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
-            served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
+            served.merge(
+                    tag.id(),
+                    new Served(tag.fingerprint(), users),
+                    (_, _) -> new Served("", users));
         }
         return served;
     }
@@ -329,7 +332,8 @@ public final class XrayDriver implements VpnDriver {
         long now = clock.nanos();
         List<Long> growing = monitor.next(reading);
         if (!growing.isEmpty()) {
-            StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
+            StrayConnectionSweeper sweeper =
+                    new StrayConnectionSweeper(current.api(), connections, killer);
 
             growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
             listener.run();

@@ -14,12 +14,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
-import dev.covey.agent.instance.ContainerOperations;
 import dev.covey.agent.instance.ContainerEngine;
 import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.ContainerOperations;
 import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.network.HostsFiles;
 import dev.covey.agent.network.HostPrograms;
+import dev.covey.agent.network.HostsFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
@@ -82,7 +82,9 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
-        this.networks = new DockerNetworks(node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
+        this.networks =
+                new DockerNetworks(
+                        node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
         this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
     }
 
@@ -247,7 +249,8 @@ public final class DockerEngine implements ContainerEngine, AutoCloseable {
     }
 
     /** Deletes the container if copying fails, so that the next attempt creates it again. */
-    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance) throws IOException {
+    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance)
+            throws IOException {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.isEmpty()) {
             return;

@@ -10,10 +10,10 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.api.model.SELContext;
 import com.github.dockerjava.api.model.Volume;
-import dev.covey.agent.network.BridgeNames;
 import dev.covey.agent.network.BridgeGateway;
-import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.network.BridgeNames;
 import dev.covey.agent.network.HostPrograms;
+import dev.covey.agent.network.HostsFiles;
 import dev.covey.model.PrivateSubnet;
 import dev.covey.wire.v1.SeatItem;
 import java.io.IOException;
@@ -83,7 +83,8 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             String gateway = each.getGateway();
             if (gateway != null
                     && !gateway.isEmpty()
-                    && !new BridgeGateway(InetAddress.getByName(gateway), programs).pinMacAddress()) {
+                    && !new BridgeGateway(InetAddress.getByName(gateway), programs)
+                            .pinMacAddress()) {
                 LOG.warn(
                         "Instances may lose connections when others start: cannot set the MAC"
                                 + " address of the bridge at {}. Install the iproute2 package.",

@@ -8,8 +8,8 @@ import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.StreamType;
-import dev.covey.agent.instance.ContainerOperations;
 import dev.covey.agent.instance.ContainerException;
+import dev.covey.agent.instance.ContainerOperations;
 import dev.covey.agent.instance.LogArchive;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
@@ -25,7 +25,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
-record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks) implements ContainerOperations {
+record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks)
+        implements ContainerOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
@@ -69,7 +70,8 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     }
 
     @Override
-    public int run(String instance, RunCommand what, Input in, Output out) throws ContainerException {
+    public int run(String instance, RunCommand what, Input in, Output out)
+            throws ContainerException {
         return access.call(
                 "to run a command in the instance",
                 docker -> {
@@ -98,7 +100,9 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
                 "to take a snapshot of the instance",
                 docker -> {
                     String image =
-                            docker.commitCmd(DockerConnection.name(instance)).withPause(true).exec();
+                            docker.commitCmd(DockerConnection.name(instance))
+                                    .withPause(true)
+                                    .exec();
                     try (InputStream content = docker.saveImageCmd(image).exec()) {
                         content.transferTo(to);
                     } finally {

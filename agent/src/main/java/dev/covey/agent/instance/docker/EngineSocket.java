@@ -126,7 +126,8 @@ final class EngineSocket {
             }
             return uri(own);
         } catch (IOException e) {
-            throw new ContainerException("The Podman service failed to start: " + e.getMessage(), e);
+            throw new ContainerException(
+                    "The Podman service failed to start: " + e.getMessage(), e);
         }
     }
 

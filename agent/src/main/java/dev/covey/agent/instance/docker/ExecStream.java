@@ -34,7 +34,8 @@ final class ExecStream implements AutoCloseable {
     ExecStream(Path socket, String command, boolean terminal) throws IOException {
         this.channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         this.stdin = Channels.newOutputStream(channel);
-        this.response = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
+        this.response =
+                new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
         this.terminal = terminal;
         String body = "{\"Detach\":false,\"Tty\":%s}".formatted(terminal);
         String request =

@@ -2,8 +2,8 @@ package dev.covey.agent.network.wireguard;
 
 import dev.covey.agent.network.BridgeNames;
 import dev.covey.agent.network.HostPrograms;
-import dev.covey.agent.network.TunnelException;
 import dev.covey.agent.network.TunnelDriver;
+import dev.covey.agent.network.TunnelException;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
@@ -51,7 +51,8 @@ public final class WireGuardDriver implements TunnelDriver {
         this.device = BridgeNames.name(node, "");
         this.port = port;
         this.programs = new HostPrograms(path);
-        RealityKeys keys = Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
+        RealityKeys keys =
+                Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
         this.privateKey = standard(keys.privateKey());
         this.publicKey = isAvailable() ? standard(keys.publicKey()) : "";
     }
@@ -107,7 +108,8 @@ public final class WireGuardDriver implements TunnelDriver {
             programs.runOrThrow(
                     peers.configuration(privateKey, port), "wg", "syncconf", device, "/dev/stdin");
             syncRoutes(peers.addresses());
-            programs.runOrThrow(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
+            programs.runOrThrow(
+                    new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
             applied = segments;
         }
         for (SegmentItem segment : segments) {

@@ -207,7 +207,8 @@ final class HaproxyDriverTest {
         }
         until(secure.build(), "one", MemberStatus.newBuilder().setUp(true));
         for (String name : List.of("a.example.org", "b.example.org")) {
-            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name)).contains("CN=" + name);
+            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name))
+                    .contains("CN=" + name);
         }
         assertThat(get("/.well-known/acme-challenge/token")).isEqualTo("token.print");
         HttpResponse<String> plain =

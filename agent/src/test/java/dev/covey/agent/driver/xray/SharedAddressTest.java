@@ -106,7 +106,8 @@ final class SharedAddressTest {
         await().atMost(LONG).until(() -> Files.exists(file) && Files.size(file) > before + 100_000);
     }
 
-    private static VpnClient.Profile profile(InboundConfig inbound, TestRealityKeys keys, String credential) {
+    private static VpnClient.Profile profile(
+            InboundConfig inbound, TestRealityKeys keys, String credential) {
         return new VpnClient.Profile(
                 NatFixture.SERVER,
                 inbound.port(),

@@ -77,11 +77,13 @@ public record Autoscaler(ScalingPolicy scale) {
 
     /** Returns the last 30 seconds of samples, or only the latest during a spike. */
     private List<LoadSample> lately(List<LoadSample> history) {
-        List<LoadSample> lately = history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
+        List<LoadSample> lately =
+                history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
         boolean rushed =
                 !lately.isEmpty()
                         && lately.getLast().heard() > lately.getLast().silent()
-                        && lately.getLast().share() >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
+                        && lately.getLast().share()
+                                >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
         if (rushed) {
             return List.of(lately.getLast());
         }
@@ -104,7 +106,8 @@ public record Autoscaler(ScalingPolicy scale) {
                                 : busy + "; more are starting.");
     }
 
-    private Decision scaleIn(int size, double share, List<LoadSample> history, Duration sinceShrunk) {
+    private Decision scaleIn(
+            int size, double share, List<LoadSample> history, Duration sinceShrunk) {
         if (history.stream()
                 .anyMatch(
                         load ->

@@ -79,10 +79,12 @@ public final class CandidateNode {
     /** Returns why the instance cannot run here; null if it can. */
     @org.jspecify.annotations.Nullable
     UnschedulableReason obstacle(ResourceRequirements requirements) {
-        if (!requirements.placement().node().isEmpty() && !requirements.placement().node().equals(id)) {
+        if (!requirements.placement().node().isEmpty()
+                && !requirements.placement().node().equals(id)) {
             return UnschedulableReason.ANOTHER_NODE;
         }
-        if (!requirements.placement().zone().isEmpty() && !requirements.placement().zone().equals(zone)) {
+        if (!requirements.placement().zone().isEmpty()
+                && !requirements.placement().zone().equals(zone)) {
             return UnschedulableReason.ANOTHER_ZONE;
         }
         if (closed.isPresent()) {
@@ -106,7 +108,8 @@ public final class CandidateNode {
         return room(requirements);
     }
 
-    private @org.jspecify.annotations.Nullable UnschedulableReason room(ResourceRequirements requirements) {
+    private @org.jspecify.annotations.Nullable UnschedulableReason room(
+            ResourceRequirements requirements) {
         if (memoryBytes + requirements.memoryBytes() > all.memoryBytes() - OWN_MEMORY_BYTES) {
             return UnschedulableReason.MEMORY;
         }
@@ -114,7 +117,8 @@ public final class CandidateNode {
             return UnschedulableReason.DISK;
         }
         long promised = (long) all.cpuMillis() * CPU_OVERCOMMIT;
-        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > promised
+        return requirements.cpuMillis() > all.cpuMillis()
+                        || cpuMillis + requirements.cpuMillis() > promised
                 ? UnschedulableReason.CPU
                 : null;
     }

@@ -34,7 +34,8 @@ public record ResourceRequirements(
 
     /** Returns a copy that excludes the workers on which the instance failed. */
     public ResourceRequirements failedOn(Set<String> workers) {
-        return new ResourceRequirements(cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers);
+        return new ResourceRequirements(
+                cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers);
     }
 
     /** Returns the requirements of a flavor, without placement constraints. */

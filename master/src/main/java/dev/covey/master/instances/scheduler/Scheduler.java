@@ -37,12 +37,16 @@ public final class Scheduler {
      *
      * @param rank of a worker id; the lowest wins, and spare room only breaks ties
      */
-    public Optional<CandidateNode> choose(ResourceRequirements requirements, ToLongFunction<String> rank) {
+    public Optional<CandidateNode> choose(
+            ResourceRequirements requirements, ToLongFunction<String> rank) {
         Optional<CandidateNode> home = affinityNode(requirements);
         return preferred(requirements, home).or(() -> leastLoaded(requirements, home, rank));
     }
 
-    private Optional<CandidateNode> leastLoaded(ResourceRequirements requirements, Optional<CandidateNode> home, ToLongFunction<String> rank) {
+    private Optional<CandidateNode> leastLoaded(
+            ResourceRequirements requirements,
+            Optional<CandidateNode> home,
+            ToLongFunction<String> rank) {
         long lowest = Long.MAX_VALUE;
         CandidateNode best = null;
         double least = Double.MAX_VALUE;
@@ -58,7 +62,8 @@ public final class Scheduler {
         return Optional.ofNullable(best);
     }
 
-    private Optional<CandidateNode> preferred(ResourceRequirements requirements, Optional<CandidateNode> home) {
+    private Optional<CandidateNode> preferred(
+            ResourceRequirements requirements, Optional<CandidateNode> home) {
         String wished = requirements.placement().prefer();
         return wished.isEmpty()
                 ? Optional.empty()
@@ -80,7 +85,8 @@ public final class Scheduler {
                 : hosts.stream().filter(node -> node.hasAffinity(requirements)).findFirst();
     }
 
-    private static @Nullable UnschedulableReason obstacle(CandidateNode node, ResourceRequirements requirements, Optional<CandidateNode> home) {
+    private static @Nullable UnschedulableReason obstacle(
+            CandidateNode node, ResourceRequirements requirements, Optional<CandidateNode> home) {
         UnschedulableReason own = node.obstacle(requirements);
         boolean elsewhere = home.isPresent() && home.get() != node;
         return elsewhere && (own == null || own.compareTo(UnschedulableReason.TOGETHER) > 0)
@@ -100,7 +106,8 @@ public final class Scheduler {
     /** Explains in one sentence why an instance cannot be scheduled. */
     public String why(ResourceRequirements requirements) {
         Optional<CandidateNode> home = affinityNode(requirements);
-        Map<UnschedulableReason, List<CandidateNode>> all = new EnumMap<>(UnschedulableReason.class);
+        Map<UnschedulableReason, List<CandidateNode>> all =
+                new EnumMap<>(UnschedulableReason.class);
         for (CandidateNode node : hosts) {
             UnschedulableReason reason = obstacle(node, requirements, home);
             if (reason != null) {
@@ -115,24 +122,32 @@ public final class Scheduler {
                 .collect(Collectors.joining("; ", "No worker can take it: ", "."));
     }
 
-    private static String words(UnschedulableReason reason, List<CandidateNode> hosts, ResourceRequirements requirements) {
+    private static String words(
+            UnschedulableReason reason,
+            List<CandidateNode> hosts,
+            ResourceRequirements requirements) {
         String count = hosts.size() == 1 ? "1 " : hosts.size() + " ";
         return count
                 + switch (reason) {
                     case ANOTHER_NODE -> "not the requested node";
-                    case ANOTHER_ZONE -> "not in zone '%s'".formatted(requirements.placement().zone());
+                    case ANOTHER_ZONE ->
+                            "not in zone '%s'".formatted(requirements.placement().zone());
                     case CLOSED -> closed(hosts);
                     case FAILED -> "on which it already failed";
                     case LEASH -> "that cannot stop a singleton by itself";
                     case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
-                    case TOGETHER -> "without the others of '%s'".formatted(requirements.placement().together());
+                    case TOGETHER ->
+                            "without the others of '%s'"
+                                    .formatted(requirements.placement().together());
                     case APART -> "with another '%s'".formatted(requirements.placement().apart());
                     case PORTS -> "where another instance has its port";
                     case MEMORY ->
                             "without %d MiB of free memory (the most is %d)"
-                                    .formatted(requirements.memoryBytes() / MEBIBYTE, freest(hosts));
+                                    .formatted(
+                                            requirements.memoryBytes() / MEBIBYTE, freest(hosts));
                     case DISK ->
-                            "without %d MiB of free disk".formatted(requirements.diskBytes() / MEBIBYTE);
+                            "without %d MiB of free disk"
+                                    .formatted(requirements.diskBytes() / MEBIBYTE);
                     case CPU -> "with too few processors";
                 };
     }

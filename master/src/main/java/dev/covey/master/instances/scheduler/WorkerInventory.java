@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 /** Reads the workers and their allocations from the store for the scheduler. */
 public final class WorkerInventory {
 
-    private static final CandidateNode.NodeCapacity NONE = new CandidateNode.NodeCapacity(0, 0, 0, false, false);
+    private static final CandidateNode.NodeCapacity NONE =
+            new CandidateNode.NodeCapacity(0, 0, 0, false, false);
 
     private final Resources resources;
     private final Predicate<String> silent;
@@ -55,7 +56,8 @@ public final class WorkerInventory {
 
     /** Returns an instance's resource requirements. */
     public ResourceRequirements need(ContainerSpec instance) {
-        return ResourceRequirements.of(instance, resources.require(Type.FLAVOR, instance.flavor()).spec());
+        return ResourceRequirements.of(
+                instance, resources.require(Type.FLAVOR, instance.flavor()).spec());
     }
 
     private void occupy(String node, int port) {
@@ -82,7 +84,8 @@ public final class WorkerInventory {
                                                 c.leash(),
                                                 !c.tunnelKey().isEmpty()))
                         .orElse(NONE);
-        CandidateNode candidateNode = new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
+        CandidateNode candidateNode =
+                new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
         node.spec().ports().own().forEach(candidateNode::occupy);
         return candidateNode;
     }

@@ -99,13 +99,16 @@ public final class DialBackProber {
     private DialBackResult look(InetAddress origin, DialBackTarget target, DialProof proof) {
         try {
             InetAddress address = InetAddress.getByName(target.link().address());
-            return DialBackAddressFilter.admits(address, origin) ? call(address, target, proof) : DialBackResult.BARRED;
+            return DialBackAddressFilter.admits(address, origin)
+                    ? call(address, target, proof)
+                    : DialBackResult.BARRED;
         } catch (IOException e) {
             return DialBackResult.SILENT;
         }
     }
 
-    private DialBackResult call(InetAddress address, DialBackTarget target, DialProof proof) throws IOException {
+    private DialBackResult call(InetAddress address, DialBackTarget target, DialProof proof)
+            throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, target.port()), CONNECT_MILLIS);
             return proven(socket, proof) ? DialBackResult.YES : DialBackResult.ANOTHER;

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public record DialBackTarget(NodeLink link, String use, int port) {
 
     /** Returns the targets that a node with these roles must expose; none for a worker. */
-    public static List<DialBackTarget> at(Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
+    public static List<DialBackTarget> at(
+            Set<NodeRole> roles, List<NodeLink> links, NodePorts ports) {
         return links.stream().flatMap(link -> at(roles, link, ports)).toList();
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.master.membership.connectivity;
 
 import dev.covey.model.HostPort;
-import dev.covey.model.NodeSpec;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;

@@ -7,10 +7,10 @@ import dev.covey.model.Kind;
 import dev.covey.model.OperationStatus.State;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
-import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
@@ -111,7 +111,8 @@ public final class QuorumController implements Controller {
                 .collect(Collectors.toSet());
     }
 
-    private static ReconcilePlan begin(ReconcileContext context, Optional<PendingQuorumChange> before, QuorumChange change) {
+    private static ReconcilePlan begin(
+            ReconcileContext context, Optional<PendingQuorumChange> before, QuorumChange change) {
         Optional<PendingQuorumChange> same =
                 before.filter(
                         r ->
@@ -134,7 +135,8 @@ public final class QuorumController implements Controller {
                         same.map(r -> r.attempt() + 1).orElse(1),
                         Optional.empty(),
                         same.map(PendingQuorumChange::error).orElse(""));
-        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
+        TransactionBuilder builder =
+                context.newTransaction().put(PendingQuorumChange.ROW, row.bytes());
         return ReconcilePlan.of(builder, change.description()).with(effect(change, row));
     }
 
@@ -145,17 +147,21 @@ public final class QuorumController implements Controller {
     private static ReconcilePlan rest(ReconcileContext context, Optional<PendingQuorumChange> row) {
         return row.isEmpty()
                 ? ReconcilePlan.NOTHING
-                : ReconcilePlan.of(context.newTransaction().delete(PendingQuorumChange.ROW), row.get().words() + ": over");
+                : ReconcilePlan.of(
+                        context.newTransaction().delete(PendingQuorumChange.ROW),
+                        row.get().words() + ": over");
     }
 
-    private static ReconcilePlan ended(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
+    private static ReconcilePlan ended(
+            ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
         TransactionBuilder builder = context.newTransaction().delete(PendingQuorumChange.ROW);
         String text = "The group of masters changed: " + row.words() + ".";
         context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
         return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
     }
 
-    private static ReconcilePlan failed(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
+    private static ReconcilePlan failed(
+            ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
         String error = failed.problem().message();
         String cut = error.substring(0, Math.min(error.length(), MAX_ERROR));
         Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(row.attempt(), MAX_DOUBLINGS));
@@ -166,7 +172,8 @@ public final class QuorumController implements Controller {
                         row.attempt(),
                         Optional.of(context.time().plus(pause)),
                         cut);
-        TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
+        TransactionBuilder builder =
+                context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
         if (!row.error().equals(cut)) {
             String text = "The group of masters could not %s: %s".formatted(row.words(), cut);
             context.event(

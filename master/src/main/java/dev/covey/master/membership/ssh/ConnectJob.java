@@ -1,7 +1,7 @@
 package dev.covey.master.membership.ssh;
 
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
@@ -71,7 +71,9 @@ public final class ConnectJob implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         AtomicReference<String> invited = new AtomicReference<>("");
         try {
-            return dependencies.installer().run(context, progress -> joining(context, progress, invited));
+            return dependencies
+                    .installer()
+                    .run(context, progress -> joining(context, progress, invited));
         } catch (RuntimeException e) {
             withdraw(context, invited.get());
             throw e;

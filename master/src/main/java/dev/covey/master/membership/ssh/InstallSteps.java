@@ -41,7 +41,8 @@ final class InstallSteps {
     /** Runs the installation and returns the id of the new node or cluster. */
     String run(SshConnector ssh) {
         progress.started(InstallStage.CONNECT);
-        try (SshSession session = ssh.login(target.server(), target.hostKey(), target.credentials())) {
+        try (SshSession session =
+                ssh.login(target.server(), target.hostKey(), target.credentials())) {
             RootShell root = RootShell.find(session, target.server(), target.credentials());
             progress.ended(InstallStage.CONNECT, "logged in as " + target.server());
             try {

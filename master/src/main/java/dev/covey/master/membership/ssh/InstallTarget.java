@@ -11,7 +11,12 @@ import java.nio.file.Path;
  * @param version of Covey in the package
  */
 record InstallTarget(
-        SshTarget server, String hostKey, SshCredentials credentials, Path bundle, String digest, String version) {
+        SshTarget server,
+        String hostKey,
+        SshCredentials credentials,
+        Path bundle,
+        String digest,
+        String version) {
 
     @Override
     public String toString() {

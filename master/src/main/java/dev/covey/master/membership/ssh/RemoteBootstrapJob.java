@@ -1,7 +1,7 @@
 package dev.covey.master.membership.ssh;
 
-import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.List;

@@ -75,7 +75,8 @@ record RemoteJoin(
             command.append(" --zone ").append(RootShell.quote(zone));
         }
         String output =
-                root.runChecked("join the cluster", command.toString(), joinString.get() + "\n", LONG);
+                root.runChecked(
+                        "join the cluster", command.toString(), joinString.get() + "\n", LONG);
         String node = RootShell.last(output);
         progress.ended(InstallStage.JOIN, "it is node " + node);
         return node;

@@ -33,7 +33,8 @@ final class RootShell {
             return new RootShell(session, Escalation.SUDO, "");
         }
         if (credentials instanceof SshCredentials.Password password) {
-            RootShell root = new RootShell(session, Escalation.SUDO_WITH_PASSWORD, password.value());
+            RootShell root =
+                    new RootShell(session, Escalation.SUDO_WITH_PASSWORD, password.value());
             if (root.run("true", "", bound).ok()) {
                 return root;
             }

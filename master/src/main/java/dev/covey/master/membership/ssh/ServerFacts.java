@@ -39,7 +39,8 @@ record ServerFacts(
 
     static ServerFacts gather(RootShell root) {
         String[] lines =
-                root.runChecked("inspect the server", QUESTIONS, "", Duration.ofSeconds(30)).split("\n");
+                root.runChecked("inspect the server", QUESTIONS, "", Duration.ofSeconds(30))
+                        .split("\n");
         if (lines.length < 7) {
             throw refused(List.of("Expected a Linux server, but its responses cannot be parsed."));
         }

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
  * @param bundle the package for servers; made when it is first asked for, which may take a minute
  * @param version of Covey in the package
  */
-public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFile> bundle, String version) {
+public record SshInstaller(
+        PendingSshCredentials credentials, Supplier<PackageFile> bundle, String version) {
 
     /** The operation parameter with the server's host. */
     public static final String HOST = "host";
@@ -47,7 +48,8 @@ public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFi
         SshCredentials sshCredentials = credentials.take(context.operation());
         InstallProgressListener progress = new OperationReporter(context);
         try (SshConnector ssh = new SshConnector()) {
-            return new InstallSteps(order(context, sshCredentials), progress, purpose.apply(progress))
+            return new InstallSteps(
+                            order(context, sshCredentials), progress, purpose.apply(progress))
                     .run(ssh);
         }
     }
@@ -59,7 +61,12 @@ public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFi
                         need(given, HOST), Integer.parseInt(need(given, PORT)), need(given, USER));
         PackageFile packageFile = bundle.get();
         return new InstallTarget(
-                target, need(given, HOST_KEY), sshCredentials, packageFile.file(), packageFile.digest(), version);
+                target,
+                need(given, HOST_KEY),
+                sshCredentials,
+                packageFile.file(),
+                packageFile.digest(),
+                version);
     }
 
     /** Returns a required parameter. */

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.auth.ApiCaller;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiRequest;
-import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.command.IdempotencyKey;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  * @param requestId chosen by the caller, or generated
  */
 public record ApiCall(
-        ApiRequest request, Map<String, String> variables, Optional<ApiCaller> authenticatedCaller, String requestId) {
+        ApiRequest request,
+        Map<String, String> variables,
+        Optional<ApiCaller> authenticatedCaller,
+        String requestId) {
 
     /** The header that makes a write idempotent. */
     public static final String REQUEST_ID = "Request-Id";

@@ -1,12 +1,12 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.auth.ApiCaller;
 import dev.covey.master.platform.auth.ForwardedHeaders;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RouteTable;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -81,10 +81,13 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private ApiResponse enter(ApiRequest request) {
-        ClusterPathResolver.ResolvedPath resolvedPath = ClusterPathResolver.resolve(request.target().segments(), reader.local());
+        ClusterPathResolver.ResolvedPath resolvedPath =
+                ClusterPathResolver.resolve(request.target().segments(), reader.local());
         if (resolvedPath.linked().isPresent()) {
             AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
-            return delegates.clusterForwarder().forward(call(request, Map.of(), access), resolvedPath.linked().get());
+            return delegates
+                    .clusterForwarder()
+                    .forward(call(request, Map.of(), access), resolvedPath.linked().get());
         }
         Optional<RouteTable.Match<ApiEndpoint>> match =
                 routes.lookup(request.method(), resolvedPath.segments());
@@ -133,13 +136,15 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access) {
         boolean near = access == AccessLevel.NEARBY && request.peer().address().isLoopbackAddress();
         boolean member =
-                access == AccessLevel.MEMBER && ForwardedHeaders.node(request, reader.local()).isPresent();
+                access == AccessLevel.MEMBER
+                        && ForwardedHeaders.node(request, reader.local()).isPresent();
         if (access == AccessLevel.PUBLIC || near || member) {
             return Optional.empty();
         }
         ApiCaller caller = authenticate(request).orElseThrow(ApiRouter::unknown);
         request.markAuthenticated();
-        boolean mustChange = caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
+        boolean mustChange =
+                caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
         if (mustChange && access != AccessLevel.OWN) {
             throw new ProblemException(
                     new Problem.Forbidden(

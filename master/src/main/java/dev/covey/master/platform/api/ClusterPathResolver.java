@@ -30,7 +30,8 @@ final class ClusterPathResolver {
      * @param segments the path to route locally
      * @param linked the linked cluster to forward to instead, if any
      */
-    record ResolvedPath(List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
+    record ResolvedPath(
+            List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
 
     static ResolvedPath resolve(List<String> segments, Resources resources) {
         boolean named =

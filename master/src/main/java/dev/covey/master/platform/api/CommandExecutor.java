@@ -1,11 +1,11 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -125,7 +125,10 @@ public final class CommandExecutor {
     public ApiResponse accept(ApiCall call, Command command) {
         CommandResult commandResult = execute(call, command);
         ApiResponse response = respond(202, call, commandResult);
-        return commandResult.subject().map(key -> response.with("Location", path(key))).orElse(response);
+        return commandResult
+                .subject()
+                .map(key -> response.with("Location", path(key)))
+                .orElse(response);
     }
 
     private static String path(Key key) {
@@ -143,7 +146,8 @@ public final class CommandExecutor {
         return respond(status, call, commandResult, "");
     }
 
-    private ApiResponse respond(int status, ApiCall call, CommandResult commandResult, String secretName) {
+    private ApiResponse respond(
+            int status, ApiCall call, CommandResult commandResult, String secretName) {
         var resources = reader.local();
         Optional<? extends Resource<?, ?>> resource =
                 commandResult.subject().flatMap(key -> KindLookup.one(resources, key));
@@ -151,7 +155,9 @@ public final class CommandExecutor {
             // The resource was deleted since, or its history was compacted: report only the
             // revision.
             return withWriteHeaders(
-                    ApiResponse.json(Json.object().put("revision", commandResult.revision())), call, commandResult);
+                    ApiResponse.json(Json.object().put("revision", commandResult.revision())),
+                    call,
+                    commandResult);
         }
         ObjectNode shape = Json.tree(new ViewContext(resources, live).of(resource.get()));
         commandResult.secret().ifPresent(secret -> shape.put(secretName, secret));
@@ -160,7 +166,8 @@ public final class CommandExecutor {
     }
 
     /** Adds the revision and request id headers to a write's response. */
-    public static ApiResponse withWriteHeaders(ApiResponse response, ApiCall call, CommandResult commandResult) {
+    public static ApiResponse withWriteHeaders(
+            ApiResponse response, ApiCall call, CommandResult commandResult) {
         return response.with(ReadResult.REVISION, String.valueOf(commandResult.revision()))
                 .with(ApiCall.REQUEST_ID, call.requestId());
     }

@@ -7,7 +7,8 @@ import java.util.Optional;
  *
  * @param status the HTTP status of a success
  */
-public record EndpointDoc(String tag, String summary, Payload request, int status, Payload response) {
+public record EndpointDoc(
+        String tag, String summary, Payload request, int status, Payload response) {
     /**
      * The body of a request or response.
      *
@@ -50,12 +51,14 @@ public record EndpointDoc(String tag, String summary, Payload request, int statu
     }
 
     /** Describes an endpoint that takes a record and returns one. */
-    public static EndpointDoc takes(String tag, String summary, Class<?> request, Class<?> response) {
+    public static EndpointDoc takes(
+            String tag, String summary, Class<?> request, Class<?> response) {
         return new EndpointDoc(tag, summary, Payload.of(request), 200, Payload.of(response));
     }
 
     /** Describes an endpoint that creates a resource. */
-    public static EndpointDoc creates(String tag, String summary, Class<?> request, Class<?> response) {
+    public static EndpointDoc creates(
+            String tag, String summary, Class<?> request, Class<?> response) {
         return new EndpointDoc(tag, summary, Payload.of(request), 201, Payload.of(response));
     }
 

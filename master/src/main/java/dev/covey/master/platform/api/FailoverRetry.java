@@ -1,11 +1,11 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.auth.RequestAuthenticator;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -26,7 +26,10 @@ public final class ListHandler {
     private final RequestAuthenticator authenticator;
 
     /** Creates the handler. */
-    public ListHandler(CommandExecutor executor, EventStreamSource streams, RequestAuthenticator authenticator) {
+    public ListHandler(
+            CommandExecutor executor,
+            EventStreamSource streams,
+            RequestAuthenticator authenticator) {
         this.executor = executor;
         this.streams = streams;
         this.authenticator = authenticator;

@@ -47,7 +47,8 @@ record ListPage(List<String> ids, Optional<String> next) {
 
     private static int limit(RequestTarget target) {
         String text = target.parameter("limit").orElse(String.valueOf(DEFAULT_LIMIT));
-        FieldChecks.that(text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MAX_LIMIT, text);
+        FieldChecks.that(
+                text.matches("[0-9]{1,6}"), "limit", "a number from 1 to " + MAX_LIMIT, text);
         FieldChecks.range("limit", Integer.parseInt(text), 1, MAX_LIMIT);
         return Integer.parseInt(text);
     }
@@ -76,7 +77,8 @@ record ListPage(List<String> ids, Optional<String> next) {
         return new ListPage(ids, Optional.empty());
     }
 
-    private static ListPage newestFirst(StoreView view, Kind kind, int limit, Optional<String> before) {
+    private static ListPage newestFirst(
+            StoreView view, Kind kind, int limit, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
         Bytes end =
                 before.map(id -> Bytes.of(prefix + id))

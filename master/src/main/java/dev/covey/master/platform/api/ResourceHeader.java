@@ -1,7 +1,7 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import java.time.Instant;
 import java.util.Map;
 

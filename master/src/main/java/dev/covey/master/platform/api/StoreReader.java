@@ -1,7 +1,7 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.ResourceCache;

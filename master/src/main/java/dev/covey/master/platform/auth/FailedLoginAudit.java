@@ -3,8 +3,8 @@ package dev.covey.master.platform.auth;
 import dev.covey.model.AuditSpec;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.ClientNetwork;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.task.TaskRunner;
@@ -95,10 +95,14 @@ public final class FailedLoginAudit {
                 (actor, sum) -> {
                     AuditSpec line = new AuditSpec(actor, ACTION, "", detail(sum));
                     LOG.warn("{}: {}", actor, line.detail());
-                    builder.audit(TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
+                    builder.audit(
+                            TimeOrderedIds.id(now, ids) + AuditSpec.ANONYMOUS_ID_SUFFIX, now, line);
                 });
         byActor.clear();
-        var _ = store.commit(StoreTransaction.of(builder.conditions(), builder.changes(), "api", ACTION));
+        var _ =
+                store.commit(
+                        StoreTransaction.of(
+                                builder.conditions(), builder.changes(), "api", ACTION));
     }
 
     private String detail(Sum sum) {

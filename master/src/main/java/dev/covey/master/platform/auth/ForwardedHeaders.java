@@ -1,17 +1,17 @@
 package dev.covey.master.platform.auth;
 
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.AccessRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.net.URLDecoder;
@@ -63,7 +63,8 @@ public final class ForwardedHeaders {
         }
         String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
         return Optional.of(
-                new CommandActor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
+                new CommandActor(
+                        name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
     }
 
     /** Returns the original client's address. */

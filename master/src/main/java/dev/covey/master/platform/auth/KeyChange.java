@@ -33,12 +33,15 @@ public record KeyChange(String next) {
 
     /** Returns whether a key is the node's pinned or pending key. */
     public static boolean fits(StoreView view, Resource<NodeSpec, NodeStatus> node, String pin) {
-        return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin) || isNext(view, node.id(), pin);
+        return Sha256Digests.constantTimeEquals(node.spec().keyPin(), pin)
+                || isNext(view, node.id(), pin);
     }
 
     /** Returns whether a key is the node's pending key. */
     public static boolean isNext(StoreView view, String node, String pin) {
-        return of(view, node).filter(change -> Sha256Digests.constantTimeEquals(change.next(), pin)).isPresent();
+        return of(view, node)
+                .filter(change -> Sha256Digests.constantTimeEquals(change.next(), pin))
+                .isPresent();
     }
 
     /** The change that writes it. */

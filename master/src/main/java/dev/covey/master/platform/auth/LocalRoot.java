@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.AccessRole;
 import dev.covey.pki.Sha256Digests;
 import java.net.InetAddress;
@@ -20,7 +20,8 @@ public record LocalRoot(String token, String node, InetAddress listen) {
     /** The actor, if this is root's token and it comes from this machine. */
     Optional<CommandActor> recognise(ApiRequest request, String given) {
         InetAddress from = request.peer().address();
-        return Sha256Digests.constantTimeEquals(token, given) && (from.isLoopbackAddress() || from.equals(listen))
+        return Sha256Digests.constantTimeEquals(token, given)
+                        && (from.isLoopbackAddress() || from.equals(listen))
                 ? Optional.of(new CommandActor("root@" + node, AccessRole.ADMIN))
                 : Optional.empty();
     }

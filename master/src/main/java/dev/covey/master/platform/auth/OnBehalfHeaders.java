@@ -1,10 +1,10 @@
 package dev.covey.master.platform.auth;
 
-import dev.covey.master.platform.http.HttpErrors;
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.command.CommandActor;
-import dev.covey.model.FieldChecks;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.AccessRole;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.json.EnumNames;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.auth;
 
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
@@ -54,7 +54,8 @@ public final class RequestAuthenticator {
 
     /** Returns whether the request carries credentials, valid or not. */
     public static boolean hasCredentials(ApiRequest request) {
-        return request.header("Authorization").isPresent() || SessionCookies.value(request).isPresent();
+        return request.header("Authorization").isPresent()
+                || SessionCookies.value(request).isPresent();
     }
 
     private Optional<ApiCaller> bearer(ApiRequest request, String header, Resources resources) {
@@ -62,9 +63,15 @@ public final class RequestAuthenticator {
             return Optional.empty();
         }
         String token = header.substring(BEARER.length()).strip();
-        Optional<CommandActor> local = root == null ? Optional.empty() : root.recognise(request, token);
+        Optional<CommandActor> local =
+                root == null ? Optional.empty() : root.recognise(request, token);
         return local.or(() -> token(token, resources))
-                .map(actor -> new ApiCaller(OnBehalfHeaders.of(request, actor), Optional.empty(), false));
+                .map(
+                        actor ->
+                                new ApiCaller(
+                                        OnBehalfHeaders.of(request, actor),
+                                        Optional.empty(),
+                                        false));
     }
 
     private Optional<CommandActor> token(String token, Resources resources) {
@@ -101,7 +108,8 @@ public final class RequestAuthenticator {
     private static ApiCaller caller(
             ApiRequest request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
         String repeated = request.header(SessionCookies.CSRF_HEADER).orElse("");
-        if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
+        if (!request.method().safe()
+                && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
             throw new ProblemException(
                     new Problem.Forbidden(
                             "csrf",
@@ -111,7 +119,8 @@ public final class RequestAuthenticator {
         }
         return new ApiCaller(
                 new CommandActor("admin:" + admin.name(), admin.spec().role()),
-                Optional.of(new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
+                Optional.of(
+                        new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
                 false);
     }
 

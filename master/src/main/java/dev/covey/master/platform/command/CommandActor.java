@@ -1,7 +1,7 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.FieldChecks;
 import dev.covey.model.AccessRole;
+import dev.covey.model.FieldChecks;
 
 /**
  * The identity and role under which a command runs and is audited.

@@ -8,8 +8,8 @@ import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
 import dev.covey.runtime.store.StoreTransaction;
-import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.store.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,12 @@ final class CommandAttempt {
     private long since = -1;
     private int judged;
 
-    CommandAttempt(Store store, CommandTransactionFactory factory, CommandActor actor, IdempotencyKey key, Command command) {
+    CommandAttempt(
+            Store store,
+            CommandTransactionFactory factory,
+            CommandActor actor,
+            IdempotencyKey key,
+            Command command) {
         this.store = store;
         this.factory = factory;
         this.actor = actor;
@@ -41,7 +46,9 @@ final class CommandAttempt {
     }
 
     CompletionStage<CommandResult> begin() {
-        return store.confirmedView().thenCompose(this::planAndCommit).exceptionallyCompose(CommandAttempt::failed);
+        return store.confirmedView()
+                .thenCompose(this::planAndCommit)
+                .exceptionallyCompose(CommandAttempt::failed);
     }
 
     private CompletionStage<CommandResult> planAndCommit(StoreView view) {
@@ -62,10 +69,12 @@ final class CommandAttempt {
                 .thenCompose(outcome -> concluded(outcome, Optional.of(plan)));
     }
 
-    private CompletionStage<CommandResult> concluded(CommitOutcome outcome, Optional<CommandPlan> drafted) {
+    private CompletionStage<CommandResult> concluded(
+            CommitOutcome outcome, Optional<CommandPlan> drafted) {
         return switch (outcome) {
             case CommitOutcome.Done _ when drafted.isPresent() && !drafted.get().last() -> again();
-            case CommitOutcome.Done(long revision, boolean repeated) when drafted.isEmpty() || repeated ->
+            case CommitOutcome.Done(long revision, boolean repeated)
+                    when drafted.isEmpty() || repeated ->
                     done(RepeatedRequestLookup.done(store.view(), command.kind(), revision));
             case CommitOutcome.Done(long revision, boolean _) ->
                     done(
@@ -76,8 +85,10 @@ final class CommandAttempt {
                                     false));
             case CommitOutcome.Refused(StoreRefusal.Conflict _) when drafted.isPresent() -> again();
             case CommitOutcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
-            case CommitOutcome.NotLeader _ -> throw unavailable("this master is not the active one");
-            case CommitOutcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(key.id()));
+            case CommitOutcome.NotLeader _ ->
+                    throw unavailable("this master is not the active one");
+            case CommitOutcome.Unknown _ ->
+                    throw new ProblemException(new Problem.Unknown(key.id()));
         };
     }
 

@@ -2,8 +2,8 @@ package dev.covey.master.platform.command;
 
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 
 /**
@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param resources at one revision
  * @param now cluster time
  */
-public record CommandContext(Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
+public record CommandContext(
+        Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
 
     /** Returns a new transaction builder on this context's view. */
     public TransactionBuilder newTransaction() {

@@ -15,7 +15,11 @@ import java.util.Optional;
  *     after this part
  */
 public record CommandPlan(
-        TransactionBuilder builder, Key subject, String detail, Optional<String> secret, boolean last) {
+        TransactionBuilder builder,
+        Key subject,
+        String detail,
+        Optional<String> secret,
+        boolean last) {
 
     /** Creates a complete plan without a secret. */
     public static CommandPlan of(TransactionBuilder builder, Key subject, String detail) {

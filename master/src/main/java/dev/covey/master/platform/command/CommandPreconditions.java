@@ -19,7 +19,8 @@ public final class CommandPreconditions {
     public static void revision(Resource<?, ?> resource, OptionalLong expected) {
         if (expected.isPresent() && expected.getAsLong() != resource.revision()) {
             throw new ProblemException(
-                    new Problem.RevisionMismatch(resource.key(), expected.getAsLong(), resource.revision()));
+                    new Problem.RevisionMismatch(
+                            resource.key(), expected.getAsLong(), resource.revision()));
         }
     }
 

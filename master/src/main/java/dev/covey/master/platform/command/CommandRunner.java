@@ -36,16 +36,23 @@ public final class CommandRunner {
     /** Evaluates a function against the latest confirmed state without changing anything. */
     public <T> CompletionStage<T> dryRun(CommandActor actor, Function<CommandContext, T> question) {
         CommandTransactionFactory factory = new CommandTransactionFactory(time, ids, cache);
-        return store.confirmedView().thenApply(view -> question.apply(factory.newContext(view, actor)));
+        return store.confirmedView()
+                .thenApply(view -> question.apply(factory.newContext(view, actor)));
     }
 
     /**
      * Applies a command at most once. It is planned again after a conflict, but never once it may
      * have been applied.
      */
-    public CompletionStage<CommandResult> run(CommandActor actor, IdempotencyKey key, Command command) {
+    public CompletionStage<CommandResult> run(
+            CommandActor actor, IdempotencyKey key, Command command) {
         CommandAttempt attempt =
-                new CommandAttempt(store, new CommandTransactionFactory(time, ids, cache), actor, key, command);
+                new CommandAttempt(
+                        store,
+                        new CommandTransactionFactory(time, ids, cache),
+                        actor,
+                        key,
+                        command);
         return command.serializationKey()
                 .map(lane -> executor.submit(lane, attempt::begin))
                 .orElseGet(attempt::begin);

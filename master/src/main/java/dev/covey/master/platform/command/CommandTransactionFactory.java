@@ -7,11 +7,11 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import java.time.InstantSource;
@@ -57,10 +57,7 @@ record CommandTransactionFactory(InstantSource time, IdGenerator ids, ResourceCa
                 TimeOrderedIds.id(context.now(), ids),
                 context.now(),
                 new AuditSpec(
-                        actor,
-                        command.action(),
-                        plan.subject().toString(),
-                        cut(plan.detail())));
+                        actor, command.action(), plan.subject().toString(), cut(plan.detail())));
         List<RowMutation> changes = new ArrayList<>(builder.changes());
         changes.add(ClusterTime.row(context.now()));
         return StoreTransaction.of(builder.conditions(), changes, actor, command.action());

@@ -1,11 +1,11 @@
 package dev.covey.master.platform.forwarding;
 
-import dev.covey.master.platform.auth.ForwardedHeaders;
-import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.SseWriter;
-import dev.covey.master.platform.api.StoreReader;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
@@ -178,7 +178,10 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private static boolean refusesOurCertificate(ApiResponse response) {
         return response.status() == 403
                 && response.content() instanceof ApiResponse.Content.Bytes(byte[] problem)
-                && Json.readTree(problem).path("code").asString("").equals(ForwardedHeaders.NOT_A_MASTER);
+                && Json.readTree(problem)
+                        .path("code")
+                        .asString("")
+                        .equals(ForwardedHeaders.NOT_A_MASTER);
     }
 
     /** A read that was lost is as if it had not been sent; a write may have been done. */
@@ -217,7 +220,9 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         call.authenticatedCaller()
                 .ifPresent(
                         caller ->
-                                request.header(ForwardedHeaders.ACTOR, ForwardedHeaders.header(caller.actor())));
+                                request.header(
+                                        ForwardedHeaders.ACTOR,
+                                        ForwardedHeaders.header(caller.actor())));
         return request.build();
     }
 
@@ -238,7 +243,8 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         ApiResponse response =
                 type.filter(t -> t.startsWith(SseWriter.TYPE)).isPresent()
                         ? ApiResponse.stream(SseWriter.TYPE, out -> copy(answer.body(), out))
-                        : ApiResponse.of(answer.statusCode(), type.orElse(""), whole(answer.body()));
+                        : ApiResponse.of(
+                                answer.statusCode(), type.orElse(""), whole(answer.body()));
         for (String name : HANDED_BACK) {
             Optional<String> value = answer.headers().firstValue(name);
             response = value.isPresent() ? response.with(name, value.get()) : response;

@@ -1,17 +1,17 @@
 package dev.covey.master.platform.forwarding;
 
-import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.ActiveMasterForwarder;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestPeer;
+import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
-import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -45,7 +45,11 @@ public final class MetricsMirror {
     private int failures;
 
     /** Creates a mirror that polls through the given forwarder. */
-    public MetricsMirror(ActiveMasterForwarder forwarder, StoreLeadership leadership, ClusterMetrics metrics, IdGenerator ids) {
+    public MetricsMirror(
+            ActiveMasterForwarder forwarder,
+            StoreLeadership leadership,
+            ClusterMetrics metrics,
+            IdGenerator ids) {
         this.forwarder = forwarder;
         this.leadership = leadership;
         this.metrics = metrics;
@@ -74,7 +78,10 @@ public final class MetricsMirror {
 
     private Optional<List<NodeMetrics>> ask() {
         try {
-            return forwarder.forward(call()).filter(a -> a.status() == 200).map(MetricsMirror::figures);
+            return forwarder
+                    .forward(call())
+                    .filter(a -> a.status() == 200)
+                    .map(MetricsMirror::figures);
         } catch (ProblemException e) {
             return Optional.empty(); // the peer is not a master of this version
         }
@@ -88,7 +95,9 @@ public final class MetricsMirror {
                         name -> Optional.empty(),
                         InputStream::nullInputStream,
                         new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
-        ApiCaller caller = new ApiCaller(new CommandActor("master", AccessRole.VIEWER), Optional.empty(), false);
+        ApiCaller caller =
+                new ApiCaller(
+                        new CommandActor("master", AccessRole.VIEWER), Optional.empty(), false);
         return new ApiCall(request, Map.of(), Optional.of(caller), ids.id());
     }
 

@@ -30,7 +30,12 @@ public final class ApiRequest {
     private byte @org.jspecify.annotations.Nullable [] bytes;
 
     /** A request with a body that was not read yet. */
-    public ApiRequest(RequestMethod method, RequestTarget target, RequestHeaders headers, RequestBodySource body, RequestPeer peer) {
+    public ApiRequest(
+            RequestMethod method,
+            RequestTarget target,
+            RequestHeaders headers,
+            RequestBodySource body,
+            RequestPeer peer) {
         this(method, target, headers, body, peer, () -> {});
     }
 

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
+import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.nio.charset.StandardCharsets;
@@ -30,8 +30,7 @@ public record DueOperation(String type, String subject, Map<String, String> para
     public TransactionBuilder begin(ReconcileContext context, String cause) {
         byte[] all = (type + " " + cause).getBytes(StandardCharsets.UTF_8);
         String id = UUID.nameUUIDFromBytes(all).toString();
-        return context
-                .newTransaction()
+        return context.newTransaction()
                 .create(
                         ResourceMeta.first(id, type + "-" + id.substring(0, 8), context.time()),
                         OperationSpec.of(type, subject, "schedule", parameters));

@@ -1,9 +1,9 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -17,7 +17,8 @@ public final class JobRegistry {
 
     /** Creates a registry of jobs with distinct types. */
     public JobRegistry(List<OperationJob> jobs) {
-        this.byType = jobs.stream().collect(Collectors.toMap(OperationJob::type, Function.identity()));
+        this.byType =
+                jobs.stream().collect(Collectors.toMap(OperationJob::type, Function.identity()));
     }
 
     /** The job for a type of operation. */

@@ -14,7 +14,8 @@ public record OperationProgress(OperationStatus status, Instant now) {
     private static final int MAX_LINE = 500;
 
     /** Returns the initial state of an attempt. */
-    public static OperationProgress begun(int attempt, List<String> stages, List<String> log, Instant now) {
+    public static OperationProgress begun(
+            int attempt, List<String> stages, List<String> log, Instant now) {
         List<Stage> all =
                 stages.stream()
                         .map(
@@ -26,7 +27,8 @@ public record OperationProgress(OperationStatus status, Instant now) {
                                                 Optional.empty(),
                                                 Optional.empty()))
                         .toList();
-        return new OperationProgress(new OperationStatus(State.RUNNING, attempt, all, log, ""), now);
+        return new OperationProgress(
+                new OperationStatus(State.RUNNING, attempt, all, log, ""), now);
     }
 
     /** Marks the operation as waiting for its confirmation code. */
@@ -58,7 +60,8 @@ public record OperationProgress(OperationStatus status, Instant now) {
     /** Applies an update from the running effect. */
     public OperationProgress apply(EffectUpdate update, boolean cancelled) {
         return switch (update) {
-            case EffectUpdate.Progress(var effect, String stage, String line) -> at(stage).line(line);
+            case EffectUpdate.Progress(var effect, String stage, String line) ->
+                    at(stage).line(line);
             case EffectUpdate.Done(var effect, String result) -> done(result);
             case EffectUpdate.Failed(var effect, var problem) ->
                     ended(cancelled ? State.CANCELLED : State.FAILED, problem.message());
@@ -105,7 +108,9 @@ public record OperationProgress(OperationStatus status, Instant now) {
         return new Stage(stage.name(), state, message, started, ended);
     }
 
-    private OperationProgress with(State state, List<Stage> stages, List<String> log, String result) {
-        return new OperationProgress(new OperationStatus(state, status.attempt(), stages, log, result), now);
+    private OperationProgress with(
+            State state, List<Stage> stages, List<String> log, String result) {
+        return new OperationProgress(
+                new OperationStatus(state, status.attempt(), stages, log, result), now);
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.operations;
 
-import dev.covey.master.platform.api.ResourceHeader;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;

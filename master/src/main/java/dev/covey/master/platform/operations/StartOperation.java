@@ -1,12 +1,12 @@
 package dev.covey.master.platform.operations;
 
 import dev.covey.master.platform.command.Command;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.OperationSpec;
+import dev.covey.model.ResourceMeta;
 import java.util.Map;
 
 /**

@@ -72,7 +72,10 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      * @throws UncheckedIOException if the address is taken
      */
     public static EmbeddedHttpServer start(
-            Listen listen, Function<ApiRequest, ApiResponse> handler, Clock clock, TaskRunner tasks) {
+            Listen listen,
+            Function<ApiRequest, ApiResponse> handler,
+            Clock clock,
+            TaskRunner tasks) {
         HttpLimits limits = listen.bounds();
         ConnectionFactory[] protocols =
                 listen.tls()
@@ -99,7 +102,8 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      * @param socket in a directory that only its owner can enter
      * @throws IOException if the path is too long for a socket or its file system has no sockets
      */
-    public static EmbeddedHttpServer start(Path socket, Function<ApiRequest, ApiResponse> handler, TaskRunner tasks)
+    public static EmbeddedHttpServer start(
+            Path socket, Function<ApiRequest, ApiResponse> handler, TaskRunner tasks)
             throws IOException {
         Files.deleteIfExists(socket);
         var connector =

@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param headerBytes of one request
  * @param streams of one HTTP/2 connection at a time
  * @param idle how long a connection may be silent between two requests
- * @param readTimeout how long the first request of a connection may take, handshake included, and the
- *     body of any
+ * @param readTimeout how long the first request of a connection may take, handshake included, and
+ *     the body of any
  * @param writeTimeout how long a client may refuse to read its response
  */
 public record HttpLimits(

@@ -1,11 +1,11 @@
 package dev.covey.master.platform.server;
 
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestPeer;
-import dev.covey.master.platform.http.ProblemResponses;
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -60,14 +60,16 @@ record JettyExchange(
     /** Answers in place of Jetty's error page, and repeats nothing that the client has sent. */
     boolean sendError() {
         boolean ours = response.getStatus() == 500;
-        ApiResponse error = ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
+        ApiResponse error =
+                ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
         admit().ifPresent(permit -> refuse(error, Callback.from(permit::release, callback)));
         return true;
     }
 
     /** Counts the request against the limits, or refuses it and closes its connection. */
     private Optional<RequestPermit> admit() {
-        boolean reads = RequestMethod.of(request.getMethod()).filter(RequestMethod::safe).isPresent();
+        boolean reads =
+                RequestMethod.of(request.getMethod()).filter(RequestMethod::safe).isPresent();
         EndPoint endPoint = endPoint();
         Optional<RequestPermit> permit =
                 LimitedConnector.clientOf(endPoint)

@@ -12,8 +12,8 @@ import dev.covey.model.UserStatus.State;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
-import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -95,12 +95,14 @@ public final class UserLimitController implements Controller {
         }
         boolean over =
                 spec.dataLimitBytes() > 0
-                        && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes())
+                        && UsageCounter.of(context.view(), spec.number())
+                                        .used(spec.usedOffsetBytes())
                                 >= spec.dataLimitBytes();
         return over ? State.LIMITED : State.ACTIVE;
     }
 
-    private static ReconcilePlan write(Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
+    private static ReconcilePlan write(
+            Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
         builder.status(user.key(), new UserStatus(now, context.time()));
         String subject = user.key().toString();

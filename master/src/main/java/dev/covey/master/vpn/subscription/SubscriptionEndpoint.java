@@ -2,8 +2,8 @@ package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import java.util.List;
@@ -38,7 +38,9 @@ public final class SubscriptionEndpoint {
 
     /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
     public static ApiResponse serve(
-            ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
+            ApiRequest request,
+            String token,
+            Function<SubscriptionRequest, SubscriptionResponse> source) {
         SubscriptionResponse response =
                 source.apply(
                         new SubscriptionRequest(
@@ -48,6 +50,8 @@ public final class SubscriptionEndpoint {
                                 request.header("User-Agent"),
                                 request.header("Host")));
         return new ApiResponse(
-                response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
+                response.status(),
+                response.headers(),
+                new ApiResponse.Content.Bytes(response.body()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.subscription;
 
-import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
@@ -23,7 +23,8 @@ final class SubscriptionHeaders {
     private SubscriptionHeaders() {}
 
     /** Returns the response for a VPN app. */
-    static SubscriptionResponse file(SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
+    static SubscriptionResponse file(
+            SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", format.mediaType());
         headers.put("Content-Disposition", attachment(profile.user() + format.extension()));

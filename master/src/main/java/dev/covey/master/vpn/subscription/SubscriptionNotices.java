@@ -20,7 +20,8 @@ final class SubscriptionNotices {
             case ACTIVE -> Optional.empty();
             case DISABLED -> Optional.of(new Notice("Access is switched off"));
             case LIMITED ->
-                    Optional.of(new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
+                    Optional.of(
+                            new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
             case EXPIRED -> account.expiresAt().map(end -> new Notice(expired(end)));
         };
     }

@@ -2,21 +2,21 @@ package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.subscription.choice.RoutingSnapshot;
-import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.choice.InboundSelector;
 import dev.covey.master.vpn.subscription.choice.LinkOrigins;
 import dev.covey.master.vpn.subscription.choice.RoutePool;
-import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
-import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshot;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.format.RequestedFormat;
+import dev.covey.master.vpn.subscription.format.ShareLinks;
+import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
-import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
-import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
@@ -46,7 +46,11 @@ public final class SubscriptionService {
      * @param views supplies this master's latest store view
      * @param time cluster time
      */
-    public SubscriptionService(Supplier<StoreView> views, SecretUnsealer unsealer, InstantSource time, RoutingSnapshotCache cache) {
+    public SubscriptionService(
+            Supplier<StoreView> views,
+            SecretUnsealer unsealer,
+            InstantSource time,
+            RoutingSnapshotCache cache) {
         this.views = views;
         this.unsealer = unsealer;
         this.time = time;
@@ -103,19 +107,24 @@ public final class SubscriptionService {
     }
 
     /** Writes a profile in the format that a request asks for. */
-    public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
-        Optional<RequestedFormat> wish = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
+    public static SubscriptionResponse render(
+            SubscriptionRequest request, SubscriptionProfile profile) {
+        Optional<RequestedFormat> wish =
+                RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (wish.isEmpty()) {
             String words = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
             return SubscriptionResponse.refusal(400, "Expected format to be one of " + words + ".");
         }
         return switch (wish.get()) {
-            case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
-            case RequestedFormat.File(SubscriptionFormat format) -> SubscriptionHeaders.file(profile, format, request);
+            case RequestedFormat.Page _ ->
+                    SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
+            case RequestedFormat.File(SubscriptionFormat format) ->
+                    SubscriptionHeaders.file(profile, format, request);
         };
     }
 
-    private SubscriptionProfile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
+    private SubscriptionProfile profile(
+            StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         RoutingSnapshot snapshot = cache.at(view);
         UsageCounter counter = UsageCounter.of(view, user.spec().number());
         AccountSummary account = AccountSummary.of(user.spec(), counter, time.instant());
@@ -146,7 +155,8 @@ public final class SubscriptionService {
         return origin + "/sub/" + token;
     }
 
-    private List<ProfileEntry> entries(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user, AccountSummary account) {
+    private List<ProfileEntry> entries(
+            RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user, AccountSummary account) {
         Optional<Notice> notice = SubscriptionNotices.of(account);
         if (notice.isPresent()) {
             return List.of(notice.get());
@@ -168,7 +178,10 @@ public final class SubscriptionService {
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.routes().isEmpty() || spec.routes().contains(pool.route())) {
                 InboundSelector.of(pool, spec.number(), snapshot.busy())
-                        .map(c -> new ProfileEntry.Server(names.unique(c.name()), c.target(), credential))
+                        .map(
+                                c ->
+                                        new ProfileEntry.Server(
+                                                names.unique(c.name()), c.target(), credential))
                         .ifPresent(server -> lines.add(new Line(pool.name(), server)));
             }
         }

@@ -28,6 +28,9 @@ final class TokenLookup {
         return SecretIndex.SUBSCRIPTION
                 .id(view, hash)
                 .flatMap(id -> new Resources(view).get(Type.USER, id))
-                .filter(user -> Sha256Digests.constantTimeEquals(user.spec().subscriptionHash(), hash));
+                .filter(
+                        user ->
+                                Sha256Digests.constantTimeEquals(
+                                        user.spec().subscriptionHash(), hash));
     }
 }

@@ -32,7 +32,9 @@ final class ScalingSimulationTest {
 
     @Test
     void whatIsMeasuredOtherwiseIsKnownAtOnce() {
-        assertThat(play("requests:100", 400)).extracting(ScalingSimulation.Change::size).startsWith(5, 8);
+        assertThat(play("requests:100", 400))
+                .extracting(ScalingSimulation.Change::size)
+                .startsWith(5, 8);
         assertThat(play("connections:10", 1)).isEmpty();
     }
 }

@@ -21,8 +21,10 @@ final class SchedulerTest {
         return new CandidateNode(id, zone, Optional.empty(), ROOM);
     }
 
-    private static ResourceRequirements need(long gibibytes, Placement placement, Integer... ports) {
-        return new ResourceRequirements(500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
+    private static ResourceRequirements need(
+            long gibibytes, Placement placement, Integer... ports) {
+        return new ResourceRequirements(
+                500, gibibytes * GIBIBYTE, 0, Set.of(ports), false, false, placement, Set.of());
     }
 
     private static Optional<String> placed(Scheduler scheduler, ResourceRequirements requirements) {
@@ -103,8 +105,10 @@ final class SchedulerTest {
 
     @Test
     void theSameSituationGivesTheSameChoice() {
-        List<CandidateNode> hosts = IntStream.range(0, 20).mapToObj(i -> host("n" + i, "")).toList();
-        List<CandidateNode> others = IntStream.range(0, 20).mapToObj(i -> host("n" + (19 - i), "")).toList();
+        List<CandidateNode> hosts =
+                IntStream.range(0, 20).mapToObj(i -> host("n" + i, "")).toList();
+        List<CandidateNode> others =
+                IntStream.range(0, 20).mapToObj(i -> host("n" + (19 - i), "")).toList();
         Scheduler one = new Scheduler(hosts);
         Scheduler two = new Scheduler(others);
         for (int i = 0; i < 60; i++) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
-import dev.covey.model.ProblemException;
 import dev.covey.model.NodeRole;
+import dev.covey.model.ProblemException;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
@@ -32,7 +32,8 @@ final class DialBackProberTest {
 
     private final TaskRunner tasks = new TaskRunner("dial");
     private final DialProof proof = DialProof.generate(IdGenerator.secure()::secret);
-    private final DialBackProber dialBack = new DialBackProber(tasks, IdGenerator.secure(), Clock.system());
+    private final DialBackProber dialBack =
+            new DialBackProber(tasks, IdGenerator.secure(), Clock.system());
     private final List<ServerSocket> doors = new ArrayList<>();
     private final AtomicInteger visits = new AtomicInteger();
 
@@ -125,14 +126,21 @@ final class DialBackProberTest {
 
     @Test
     void aNameThatNobodyHasIsSilence() {
-        assertThat(dial(ELSEWHERE, "no-such-host.invalid", 1)).containsExactly(DialBackResult.SILENT);
+        assertThat(dial(ELSEWHERE, "no-such-host.invalid", 1))
+                .containsExactly(DialBackResult.SILENT);
     }
 
     @Test
     void aMasterIsDialledOnEachLinkAndPort() {
-        List<NodeLink> links = List.of(new NodeLink(0, "192.0.2.1", 0), new NodeLink(3, "192.0.2.2", 9));
-        assertThat(DialBackTarget.at(Set.of(NodeRole.MASTER), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
-                .extracting(target -> target.link().number() + " " + target.use() + " " + target.port())
+        List<NodeLink> links =
+                List.of(new NodeLink(0, "192.0.2.1", 0), new NodeLink(3, "192.0.2.2", 9));
+        assertThat(
+                        DialBackTarget.at(
+                                Set.of(NodeRole.MASTER),
+                                links,
+                                NodePorts.at(NodePorts.DEFAULT_BASE)))
+                .extracting(
+                        target -> target.link().number() + " " + target.use() + " " + target.port())
                 .containsExactly(
                         "0 https 8443",
                         "0 agents 8444",
@@ -140,10 +148,19 @@ final class DialBackProberTest {
                         "3 https 8443",
                         "3 agents 8444",
                         "3 raft 8445");
-        assertThat(DialBackTarget.at(Set.of(NodeRole.WITNESS), links, NodePorts.at(NodePorts.DEFAULT_BASE)))
+        assertThat(
+                        DialBackTarget.at(
+                                Set.of(NodeRole.WITNESS),
+                                links,
+                                NodePorts.at(NodePorts.DEFAULT_BASE)))
                 .extracting(DialBackTarget::port)
                 .containsExactly(8445, 8445);
-        assertThat(DialBackTarget.at(Set.of(NodeRole.WORKER), links, NodePorts.at(NodePorts.DEFAULT_BASE))).isEmpty();
+        assertThat(
+                        DialBackTarget.at(
+                                Set.of(NodeRole.WORKER),
+                                links,
+                                NodePorts.at(NodePorts.DEFAULT_BASE)))
+                .isEmpty();
     }
 
     @Test

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
-import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.PeerSpec;
+import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
@@ -40,7 +40,9 @@ class QuorumControllerTest {
             PeerSpec peer = new PeerSpec(node, List.of(addresses));
             boolean leads = node.equals("m1");
             members.put(
-                    node, new QuorumMember(peer, votingRole, leads, OptionalLong.empty(), Optional.empty()));
+                    node,
+                    new QuorumMember(
+                            peer, votingRole, leads, OptionalLong.empty(), Optional.empty()));
         }
 
         @Override

@@ -87,7 +87,8 @@ final class SshConnectorTest {
     @Test
     void aWrongPasswordIsRefusedWithoutShowingIt() {
         String key = ssh.hostKey(server());
-        assertThatThrownBy(() -> ssh.login(server(), key, new SshCredentials.Password("secret-wrong")))
+        assertThatThrownBy(
+                        () -> ssh.login(server(), key, new SshCredentials.Password("secret-wrong")))
                 .satisfies(e -> assertThat(code(e)).isEqualTo("ssh_login_refused"))
                 .hasMessageNotContaining("secret-wrong");
     }

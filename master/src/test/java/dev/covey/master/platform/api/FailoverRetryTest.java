@@ -3,10 +3,10 @@ package dev.covey.master.platform.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.ProblemResponses;
+import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package dev.covey.master.platform.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -47,7 +47,8 @@ final class HttpLimitsTest {
     private final TaskRunner tasks = new TaskRunner("crowd");
     private final EmbeddedHttpServer server =
             EmbeddedHttpServer.start(
-                    new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
+                    new EmbeddedHttpServer.Listen(
+                            "127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
                     this::answer,
                     clock,
                     tasks);

@@ -4,13 +4,13 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.TlsContexts;
-import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.net.Socket;
@@ -39,7 +39,8 @@ final class TestTls {
                         Duration.ofHours(1));
         var leaf = authority.issue(order, Instant.now(), IdGenerator.secure()::secret);
         return TlsContexts.context(
-                new ReloadingKeyManager(new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
+                new ReloadingKeyManager(
+                        new ReloadableCredentials(new TlsCredentials(key.privateKey(), leaf))),
                 new HttpsTrustManager(
                         () -> trusted,
                         Set.of(PeerName.Kind.NODE),
@@ -49,7 +50,8 @@ final class TestTls {
 
     Socket client(Socket plain, String protocol) throws IOException {
         SSLContext context =
-                TlsContexts.context(null, HttpsTrustManager.ofServers(() -> trusted, InstantSource.system()));
+                TlsContexts.context(
+                        null, HttpsTrustManager.ofServers(() -> trusted, InstantSource.system()));
         SSLSocket socket =
                 (SSLSocket)
                         context.getSocketFactory()

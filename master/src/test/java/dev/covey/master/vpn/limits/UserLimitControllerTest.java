@@ -8,8 +8,8 @@ import dev.covey.model.UserStatus;
 import dev.covey.model.UserStatus.State;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,9 @@ class UserLimitControllerTest {
 
     private void counted(long bytes) {
         UsageCounter counter = new UsageCounter(0, bytes, bytes);
-        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(UsageCounter.row(1), Json.bytes(counter)));
+        bench.seed.commit(
+                new TransactionBuilder(bench.store.view())
+                        .put(UsageCounter.row(1), Json.bytes(counter)));
         bench.settle();
     }
 

@@ -1,27 +1,27 @@
 package dev.covey.master.vpn.subscription;
 
-import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.Beat;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
-import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
-import dev.covey.model.ResourceMeta;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.NodeRole;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.time.FakeClock;
@@ -120,7 +120,8 @@ public final class SubscriptionFixture {
     }
 
     /** A user. */
-    public SubscriptionFixture user(long number, long limit, Optional<Instant> expiresAt, String... routes) {
+    public SubscriptionFixture user(
+            long number, long limit, Optional<Instant> expiresAt, String... routes) {
         String id = "user-" + number;
         String hash = BearerTokens.hash(token(number));
         TransactionBuilder builder = new TransactionBuilder(store.view());

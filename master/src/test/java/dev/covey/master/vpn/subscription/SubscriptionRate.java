@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.subscription;
 
-import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.Json;
@@ -160,6 +160,7 @@ public final class SubscriptionRate {
     }
 
     private void commit() {
-        fixture.seed.commit(new TransactionBuilder(fixture.store.view()).put("c/0", Json.utf8("{}")));
+        fixture.seed.commit(
+                new TransactionBuilder(fixture.store.view()).put("c/0", Json.utf8("{}")));
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -186,7 +186,8 @@ class SubscriptionServiceTest {
                 .containsEntry("Profile-Update-Interval", "1")
                 .containsEntry("Support-Url", "https://example.com/?a=%C3%BC")
                 .containsEntry(
-                        "Profile-Web-Page-Url", "https://m1.example:8443/sub/" + SubscriptionFixture.token(1))
+                        "Profile-Web-Page-Url",
+                        "https://m1.example:8443/sub/" + SubscriptionFixture.token(1))
                 .containsEntry(
                         "Content-Disposition",
                         "attachment; filename=\"user-1.txt\"; filename*=UTF-8''user-1.txt")
@@ -260,7 +261,8 @@ class SubscriptionServiceTest {
                                                     Optional.of("text/html"),
                                                     Optional.empty()));
                             assertThat(response.status()).isEqualTo(404);
-                            assertThat(SubscriptionFixture.text(response)).isEqualTo("Not found.\n");
+                            assertThat(SubscriptionFixture.text(response))
+                                    .isEqualTo("Not found.\n");
                         });
     }
 

@@ -2,8 +2,8 @@ package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.kv.KvTransaction;
-import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.PreparedTransaction;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeySpace;
-import dev.covey.runtime.store.StoreIncarnation;
-import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.UnavailableException;
 import java.util.ArrayDeque;
@@ -234,7 +234,9 @@ public final class MemoryCluster {
         act(
                 () ->
                         Stream.concat(pending.stream(), stranded.stream())
-                                .filter(proposal -> proposal.proposer.equals(name) && !proposal.told)
+                                .filter(
+                                        proposal ->
+                                                proposal.proposer.equals(name) && !proposal.told)
                                 .forEach(proposal -> tell(proposal, proposal.unknown())));
     }
 
@@ -247,7 +249,8 @@ public final class MemoryCluster {
         return step(() -> enqueue(replica, transaction));
     }
 
-    private CompletionStage<CommitOutcome> enqueue(MemoryReplica replica, StoreTransaction transaction) {
+    private CompletionStage<CommitOutcome> enqueue(
+            MemoryReplica replica, StoreTransaction transaction) {
         Optional<LeaderClaim> claim = replica.claim();
         if (claim.isEmpty()) {
             return CompletableFuture.completedStage(new CommitOutcome.NotLeader(replica.leader));

@@ -2,8 +2,8 @@ package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeySpace;
 import dev.covey.runtime.store.LeaderClaim;
-import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.LeadershipNotifier;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.WatchRegistry;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -34,7 +34,8 @@ final class MemoryReplica {
     void learn(long newTerm, Optional<String> newLeader) {
         term = newTerm;
         leader = newLeader;
-        LeadershipState.Role other = leader.isEmpty() ? LeadershipState.Role.NONE : LeadershipState.Role.FOLLOWER;
+        LeadershipState.Role other =
+                leader.isEmpty() ? LeadershipState.Role.NONE : LeadershipState.Role.FOLLOWER;
         state =
                 new LeadershipState(
                         leads() ? LeadershipState.Role.LEADER : other,

@@ -1,15 +1,15 @@
 package dev.covey.runtime.store.memory;
 
 import dev.covey.kv.KeyRange;
-import dev.covey.runtime.store.WatchBatch;
-import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

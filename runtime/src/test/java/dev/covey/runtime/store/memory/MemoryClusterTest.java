@@ -10,16 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.Epoch;
-import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.RecordingWatcher;
 import dev.covey.runtime.store.RequestId;
-import dev.covey.runtime.store.LeadershipState;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreRefusal;
+import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.store.WatchBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,8 @@ class MemoryClusterTest {
     private final Store b = cluster.store("b");
     private final Store c = cluster.store("c");
 
-    private static CompletableFuture<CommitOutcome> commit(Store store, StoreTransaction transaction) {
+    private static CompletableFuture<CommitOutcome> commit(
+            Store store, StoreTransaction transaction) {
         return store.commit(transaction).toCompletableFuture();
     }
 
@@ -53,7 +54,8 @@ class MemoryClusterTest {
                                 Optional.of("a")));
         assertThat(b.leadership().leadershipState())
                 .isEqualTo(
-                        new LeadershipState(LeadershipState.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
+                        new LeadershipState(
+                                LeadershipState.Role.FOLLOWER, Optional.empty(), Optional.of("a")));
         done(a, put("k", "1"));
     }
 
@@ -84,7 +86,8 @@ class MemoryClusterTest {
         assertThat(text(a.view(), "k")).isEmpty();
         cluster.heal("a");
         assertThat(lost).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
-        assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.FOLLOWER);
+        assertThat(a.leadership().leadershipState().role())
+                .isEqualTo(LeadershipState.Role.FOLLOWER);
         assertThat(text(a.view(), "k")).isEqualTo("new");
         assertThat(refused(b, change(put("k", "late")).under(old)))
                 .isEqualTo(new StoreRefusal.StaleEpoch(Optional.of(new Epoch(1, 2))));

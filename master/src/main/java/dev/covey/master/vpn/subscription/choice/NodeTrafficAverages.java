@@ -1,8 +1,8 @@
 package dev.covey.master.vpn.subscription.choice;
 
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
-import dev.covey.master.platform.metrics.ClusterMetrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -31,7 +31,8 @@ final class OverloadDetector {
      * @param before the previous result
      * @param load an inbound's load in weighted bytes per second
      */
-    static Set<String> of(List<RoutePool> pools, Set<String> before, ToDoubleFunction<InboundCandidate> load) {
+    static Set<String> of(
+            List<RoutePool> pools, Set<String> before, ToDoubleFunction<InboundCandidate> load) {
         Set<String> busy = new HashSet<>();
         for (RoutePool pool : pools) {
             if (pool.algorithm() == RouteSpec.Algorithm.LEAST_LOADED && pool.live().size() > 1) {

@@ -25,7 +25,10 @@ public record RoutePool(
     }
 
     static RoutePool of(
-            String route, String name, RouteSpec.Algorithm algorithm, List<InboundCandidate> candidates) {
+            String route,
+            String name,
+            RouteSpec.Algorithm algorithm,
+            List<InboundCandidate> candidates) {
         return new RoutePool(
                 route,
                 name,

@@ -97,7 +97,9 @@ public final class RoutingSnapshotCache {
 
     private Kept weigh(VpnTopology topology, long revision, Set<String> busyBefore) {
         long nanos = clock.nanos();
-        Set<String> busy = OverloadDetector.of(topology.pools(), busyBefore, new NodeTrafficAverages(metrics)::of);
+        Set<String> busy =
+                OverloadDetector.of(
+                        topology.pools(), busyBefore, new NodeTrafficAverages(metrics)::of);
         return new Kept(new RoutingSnapshot(topology, busy), revision, nanos);
     }
 
@@ -105,6 +107,9 @@ public final class RoutingSnapshotCache {
         return since <= view.revision()
                 && SOURCES.stream()
                         .allMatch(
-                                prefix -> view.holds(new CommitCondition.PrefixUnchanged(prefix, since)));
+                                prefix ->
+                                        view.holds(
+                                                new CommitCondition.PrefixUnchanged(
+                                                        prefix, since)));
     }
 }

@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param origins where the cluster answers users
  * @param pools all routes, ordered by name
  */
-public record VpnTopology(String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
+public record VpnTopology(
+        String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
 
     /** Copies the list. */
     public VpnTopology {
@@ -56,7 +57,9 @@ public record VpnTopology(String title, String supportUrl, LinkOrigins origins, 
                                                 r.name(),
                                                 r.spec().algorithm(),
                                                 byRoute.getOrDefault(r.id(), List.of())))
-                        .sorted(Comparator.comparing(RoutePool::name).thenComparing(RoutePool::route))
+                        .sorted(
+                                Comparator.comparing(RoutePool::name)
+                                        .thenComparing(RoutePool::route))
                         .toList();
         Optional<Resource<OwnClusterSpec, ClusterStatus>> cluster = resources.ownCluster();
         return new VpnTopology(

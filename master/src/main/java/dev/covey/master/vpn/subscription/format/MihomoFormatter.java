@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -33,12 +33,15 @@ final class MihomoFormatter {
     }
 
     private static void groups(ArrayNode groups, List<ProfileEntry> entries) {
-        ObjectNode choice = groups.addObject().put("name", UniqueEntryNames.CHOICE).put("type", "select");
+        ObjectNode choice =
+                groups.addObject().put("name", UniqueEntryNames.CHOICE).put("type", "select");
         ArrayNode choices = choice.putArray("proxies");
         if (entries.getFirst() instanceof Server) {
             choices.add(UniqueEntryNames.FASTEST);
             ObjectNode fastest =
-                    groups.addObject().put("name", UniqueEntryNames.FASTEST).put("type", "url-test");
+                    groups.addObject()
+                            .put("name", UniqueEntryNames.FASTEST)
+                            .put("type", "url-test");
             fastest.put("url", TEST).put("interval", TEST_SECONDS);
             ArrayNode tested = fastest.putArray("proxies");
             entries.forEach(entry -> tested.add(entry.name()));

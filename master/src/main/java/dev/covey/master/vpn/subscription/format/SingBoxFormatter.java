@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -75,13 +75,17 @@ final class SingBoxFormatter {
 
     private static void outbounds(ObjectNode config, List<ProfileEntry> entries) {
         ArrayNode outbounds = config.putArray("outbounds");
-        ObjectNode choice = outbounds.addObject().put("type", "selector").put("tag", UniqueEntryNames.CHOICE);
+        ObjectNode choice =
+                outbounds.addObject().put("type", "selector").put("tag", UniqueEntryNames.CHOICE);
         ArrayNode choices = choice.putArray("outbounds");
         if (entries.getFirst() instanceof Server) {
             choices.add(UniqueEntryNames.FASTEST);
             choice.put("default", UniqueEntryNames.FASTEST);
             ObjectNode fastest =
-                    outbounds.addObject().put("type", "urltest").put("tag", UniqueEntryNames.FASTEST);
+                    outbounds
+                            .addObject()
+                            .put("type", "urltest")
+                            .put("tag", UniqueEntryNames.FASTEST);
             ArrayNode tested = fastest.putArray("outbounds");
             entries.forEach(entry -> tested.add(entry.name()));
         }

@@ -72,6 +72,8 @@ public enum SubscriptionFormat {
 
     /** Returns all format names, for error messages. */
     public static String words() {
-        return Arrays.stream(values()).map(SubscriptionFormat::word).collect(Collectors.joining(", "));
+        return Arrays.stream(values())
+                .map(SubscriptionFormat::word)
+                .collect(Collectors.joining(", "));
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;

@@ -3,8 +3,8 @@ package dev.covey.master.vpn.subscription.relay;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.RandomSource;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.seal.SecretSealer;
 import dev.covey.pki.secretfile.SecretFile;
@@ -150,7 +150,9 @@ public final class ProfileCache {
     /** A token has 142 random bits, so a plain hash is enough to derive a key. */
     private SecretSealer sealer(String token) {
         var key =
-                new SecretKeySpec(Sha256Digests.sha256(Json.utf8("covey profile cache " + token)), "AES");
-        return new SecretSealer(new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
+                new SecretKeySpec(
+                        Sha256Digests.sha256(Json.utf8("covey profile cache " + token)), "AES");
+        return new SecretSealer(
+                new SealKeys(List.of(new SealKeys.SealKey("00000000", key))), random);
     }
 }

@@ -2,12 +2,14 @@ package dev.covey.master.vpn.subscription.relay;
 
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
-import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. */
+/**
+ * A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON.
+ */
 public record RelayedProfile(
         String title,
         String supportUrl,
@@ -29,7 +31,8 @@ public record RelayedProfile(
     }
 
     SubscriptionProfile toProfile() {
-        List<ProfileEntry> entries = Stream.<ProfileEntry>concat(servers.stream(), notices.stream()).toList();
+        List<ProfileEntry> entries =
+                Stream.<ProfileEntry>concat(servers.stream(), notices.stream()).toList();
         return new SubscriptionProfile(title, supportUrl, urls, user, account, entries);
     }
 

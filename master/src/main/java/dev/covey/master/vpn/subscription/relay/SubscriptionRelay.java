@@ -1,7 +1,7 @@
 package dev.covey.master.vpn.subscription.relay;
 
-import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckReply;
@@ -52,7 +52,8 @@ public final class SubscriptionRelay {
         } else {
             cache.remove(BearerTokens.hash(token));
         }
-        return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
+        return profile.map(found -> render(request, found.toProfile()))
+                .orElseGet(SubscriptionResponse::notFound);
     }
 
     /**
@@ -102,7 +103,8 @@ public final class SubscriptionRelay {
     }
 
     /** Apps overwrite their link with these headers, so they only ever name the stable address. */
-    private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+    private static SubscriptionResponse render(
+            SubscriptionRequest request, SubscriptionProfile profile) {
         SubscriptionResponse response = SubscriptionService.render(request, profile);
         if (!profile.urls().stable() || request.format().isPresent()) {
             return response;
@@ -111,7 +113,8 @@ public final class SubscriptionRelay {
     }
 
     private static SubscriptionResponse unavailable() {
-        return SubscriptionResponse.refusal(503, "This subscription is unavailable now. Try again later.")
+        return SubscriptionResponse.refusal(
+                        503, "This subscription is unavailable now. Try again later.")
                 .with("Retry-After", "60");
     }
 }

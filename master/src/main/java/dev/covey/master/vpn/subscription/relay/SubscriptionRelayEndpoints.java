@@ -1,12 +1,12 @@
 package dev.covey.master.vpn.subscription.relay;
 
-import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
@@ -52,11 +52,17 @@ public record SubscriptionRelayEndpoints(
                         this::certificate));
     }
 
-    private static ApiEndpoint endpoint(String path, String summary, Function<ApiRequest, Object> reply) {
+    private static ApiEndpoint endpoint(
+            String path, String summary, Function<ApiRequest, Object> reply) {
         return ApiEndpoint.queries(
                 path,
                 AccessLevel.PUBLIC,
-                new EndpointDoc("subscription", summary, EndpointDoc.Payload.of(JSON), 200, EndpointDoc.Payload.of(JSON)),
+                new EndpointDoc(
+                        "subscription",
+                        summary,
+                        EndpointDoc.Payload.of(JSON),
+                        200,
+                        EndpointDoc.Payload.of(JSON)),
                 call -> ApiResponse.json(reply.apply(call.request())));
     }
 
@@ -86,7 +92,8 @@ public record SubscriptionRelayEndpoints(
     }
 
     private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
-        Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
+        Optional<Resource<NodeSpec, NodeStatus>> node =
+                ForwardedHeaders.node(request, reader.local());
         if (node.isEmpty()) {
             throw new ProblemException(
                     new Problem.Forbidden(

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class InboundSelectorTest {
     private static final int USERS = 10_000;
-    private static final InboundEndpoint TARGET = new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
+    private static final InboundEndpoint TARGET =
+            new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
 
     private final Random random = new Random(7);
 

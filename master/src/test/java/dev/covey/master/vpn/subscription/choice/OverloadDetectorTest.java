@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OverloadDetectorTest {
-    private static final InboundEndpoint TARGET = new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
+    private static final InboundEndpoint TARGET =
+            new InboundEndpoint("h.example", 443, "s.example", "k", "ab");
     private static final double MEGABYTE = 1e6;
 
     private static InboundCandidate candidate(int i) {
@@ -26,7 +27,9 @@ class OverloadDetectorTest {
                         "r",
                         "r",
                         algorithm,
-                        IntStream.range(0, size).mapToObj(OverloadDetectorTest::candidate).toList()));
+                        IntStream.range(0, size)
+                                .mapToObj(OverloadDetectorTest::candidate)
+                                .toList()));
     }
 
     private static Set<String> busy(Set<String> before, double... megabytes) {

@@ -20,14 +20,18 @@ class ClientsTest {
     @TempDir Path folder;
 
     static Stream<List<ProfileEntry>> entries() {
-        return Stream.of(SubscriptionFormatTest.SERVERS, SubscriptionFormatTest.SERVERS.subList(0, 1), SubscriptionFormatTest.NOTICE);
+        return Stream.of(
+                SubscriptionFormatTest.SERVERS,
+                SubscriptionFormatTest.SERVERS.subList(0, 1),
+                SubscriptionFormatTest.NOTICE);
     }
 
     @ParameterizedTest
     @MethodSource("entries")
     void singBoxTakesBothOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
-        for (SubscriptionFormat format : List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
+        for (SubscriptionFormat format :
+                List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
             Path file = folder.resolve(format.word() + ".json");
             Files.write(file, format.write(entries));
 
@@ -41,7 +45,9 @@ class ClientsTest {
     @MethodSource("entries")
     void xrayTakesEachOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path xray = TestPrograms.need("COVEY_XRAY", "xray");
-        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
+        JsonNode all =
+                SubscriptionFormatTest.tree(
+                        SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         assertThat(all).hasSameSizeAs(entries);
         for (JsonNode config : all) {
             Path file = folder.resolve("xray.json");

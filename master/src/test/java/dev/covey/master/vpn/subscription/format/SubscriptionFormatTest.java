@@ -1,14 +1,14 @@
 package dev.covey.master.vpn.subscription.format;
 
-import dev.covey.model.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.GoldenFiles;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
+import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -30,7 +30,9 @@ class SubscriptionFormatTest {
     static final List<ProfileEntry> NOTICE = List.of(new Notice("Expired on 2030-01-31"));
 
     static Server server(String name, String host, int port, String site) {
-        InboundEndpoint endpoint = new InboundEndpoint(host, port, site, SubscriptionFixture.PUBLIC_KEY, "0123456789abcdef");
+        InboundEndpoint endpoint =
+                new InboundEndpoint(
+                        host, port, site, SubscriptionFixture.PUBLIC_KEY, "0123456789abcdef");
         return new Server(name, endpoint, USER);
     }
 
@@ -69,11 +71,10 @@ class SubscriptionFormatTest {
                         ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
                         : text;
         for (ProfileEntry entry : SERVERS) {
-            boolean links = format == SubscriptionFormat.BASE64 || format == SubscriptionFormat.LINKS;
+            boolean links =
+                    format == SubscriptionFormat.BASE64 || format == SubscriptionFormat.LINKS;
             String name =
-                    links
-                            ? "#" + ShareLinks.encoded(entry.name()) + "\n"
-                            : Json.text(entry.name());
+                    links ? "#" + ShareLinks.encoded(entry.name()) + "\n" : Json.text(entry.name());
             assertThat(decoded).contains(name);
         }
     }
@@ -112,13 +113,17 @@ class SubscriptionFormatTest {
     void theParameterWinsOverWhatIsAcceptedAndThatOverTheAgent(
             String format, String accept, String agent, String expected) {
         RequestedFormat requestedFormat =
-                RequestedFormat.of(Optional.ofNullable(format), Optional.of(accept), Optional.of(agent))
+                RequestedFormat.of(
+                                Optional.ofNullable(format),
+                                Optional.of(accept),
+                                Optional.of(agent))
                         .orElseThrow();
 
         assertThat(requestedFormat)
                 .isEqualTo(
                         expected.equals("html")
                                 ? new RequestedFormat.Page()
-                                : new RequestedFormat.File(SubscriptionFormat.of(expected).orElseThrow()));
+                                : new RequestedFormat.File(
+                                        SubscriptionFormat.of(expected).orElseThrow()));
     }
 }

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.TestPrograms;
-import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
 import java.io.IOException;
@@ -68,8 +68,12 @@ class TrafficTest {
         RealityKeys keys = RealityKeys.generate(_ -> scalar);
         int port = freePort();
         start(xray, "run", "-c", write("server.json", server(port, keys.privateKey())));
-        InboundEndpoint endpoint = new InboundEndpoint("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
-        entries = List.of(new ProfileEntry.Server("🇩🇪 Berlin", endpoint, SubscriptionFormatTest.USER));
+        InboundEndpoint endpoint =
+                new InboundEndpoint("127.0.0.1", port, SITE, keys.publicKey(), SHORT_ID);
+        entries =
+                List.of(
+                        new ProfileEntry.Server(
+                                "🇩🇪 Berlin", endpoint, SubscriptionFormatTest.USER));
     }
 
     @AfterEach
@@ -83,7 +87,10 @@ class TrafficTest {
     @Test
     void singBoxCarriesTraffic() throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
-        ObjectNode config = (ObjectNode) SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
+        ObjectNode config =
+                (ObjectNode)
+                        SubscriptionFormatTest.tree(
+                                SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
         int port = freePort();
         inbound(config).put("listen_port", port);
 
@@ -94,7 +101,9 @@ class TrafficTest {
 
     @Test
     void xrayCarriesTraffic() throws Exception {
-        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
+        JsonNode all =
+                SubscriptionFormatTest.tree(
+                        SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         ObjectNode config = (ObjectNode) all.get(0);
         int port = freePort();
         inbound(config).put("port", port);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.vpn.subscription.GoldenFiles;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
-import dev.covey.master.vpn.subscription.profile.ProfileEntry;
-import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
-import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.master.vpn.subscription.profile.ProfileUrls;
+import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import dev.covey.model.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class SubscriptionPageTest {
     private static final String EVIL = "<img src=x onerror=\"alert('1')\">&";
 
-    private static SubscriptionProfile profile(String text, String support, ProfileEntry... entries) {
+    private static SubscriptionProfile profile(
+            String text, String support, ProfileEntry... entries) {
         AccountSummary account =
                 new AccountSummary(
                         State.ACTIVE,
@@ -40,13 +41,16 @@ class SubscriptionPageTest {
     }
 
     private static ProfileEntry server(String name) {
-        InboundEndpoint endpoint = new InboundEndpoint("192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
+        InboundEndpoint endpoint =
+                new InboundEndpoint(
+                        "192.0.2.1", 443, "s.example", SubscriptionFixture.PUBLIC_KEY, "ab");
         return new ProfileEntry.Server(name, endpoint, SubscriptionFixture.credential(1));
     }
 
     @Test
     void thePageIsAsEver() {
-        SubscriptionProfile profile = profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
+        SubscriptionProfile profile =
+                profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
         String html = SubscriptionPage.html(profile);
 
         GoldenFiles.assertSame("page.html", html.replaceAll(" d=\"[^\"]*\"", " d=\"…\""));
@@ -54,7 +58,8 @@ class SubscriptionPageTest {
 
     @Test
     void thePageOfAUserWithoutServersIsAsEver() {
-        SubscriptionProfile profile = profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
+        SubscriptionProfile profile =
+                profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
 
         GoldenFiles.assertSame("page-notice.html", SubscriptionPage.html(profile));
     }
@@ -64,7 +69,8 @@ class SubscriptionPageTest {
         String html = SubscriptionPage.html(profile(EVIL, EVIL, server(EVIL)));
 
         assertThat(html).doesNotContain("<img").doesNotContain("onerror=\"");
-        assertThat(SubscriptionPage.html(profile(EVIL, "", new ProfileEntry.Notice(EVIL)))).doesNotContain("<img");
+        assertThat(SubscriptionPage.html(profile(EVIL, "", new ProfileEntry.Notice(EVIL))))
+                .doesNotContain("<img");
     }
 
     @Test
@@ -82,9 +88,11 @@ class SubscriptionPageTest {
         String style = html.replaceAll("(?s).*<style>(.*)</style>.*", "$1");
         String hash =
                 Base64.getEncoder()
-                        .encodeToString(Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
+                        .encodeToString(
+                                Sha256Digests.sha256(style.getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(SubscriptionPage.POLICY).startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
+        assertThat(SubscriptionPage.POLICY)
+                .startsWith("default-src 'none'; style-src 'sha256-" + hash + "';");
         assertThat(html).doesNotContain("style=").doesNotContain("<script").doesNotContain("src=");
     }
 

@@ -2,9 +2,9 @@ package dev.covey.master.vpn.subscription.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.vpn.subscription.SubscriptionResponse;
-import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
+import dev.covey.master.vpn.subscription.SubscriptionRequest;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
 import dev.covey.model.HostPort;
@@ -20,8 +20,8 @@ import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,8 @@ final class SubscriptionRelayTest {
 
     private SubscriptionRelay boot() {
         return new SubscriptionRelay(
-                this::post, new ProfileCache(directory, 4, fixture.clock, IdGenerator.secure()::secret));
+                this::post,
+                new ProfileCache(directory, 4, fixture.clock, IdGenerator.secure()::secret));
     }
 
     private Optional<byte[]> post(String path, byte[] json) {
@@ -72,7 +73,10 @@ final class SubscriptionRelayTest {
     private SubscriptionResponse get(int user, Optional<String> format) {
         return relay.answer(
                 new SubscriptionRequest(
-                        SubscriptionFixture.token(user), format, Optional.empty(), Optional.empty()));
+                        SubscriptionFixture.token(user),
+                        format,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private List<Integer> statuses(Integer... users) {
@@ -99,13 +103,16 @@ final class SubscriptionRelayTest {
         List.of("base64", "sing-box", "xray", "mihomo", "html", "unknown")
                 .forEach(this::assertSameAsMaster);
         assertThat(statuses(2, 99)).containsExactly(503, 503);
-        assertThat(file(1)).content().doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
+        assertThat(file(1))
+                .content()
+                .doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
     }
 
     @Test
     void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
-        fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
+        fixture.change(
+                1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
         fixture.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
 
@@ -193,7 +200,10 @@ final class SubscriptionRelayTest {
 
     private CertificateTemplate order() {
         return RelayCertificateOrder.of(
-                new Resources(fixture.store.view()), "village", "w1", P256Key.generate().publicKey());
+                new Resources(fixture.store.view()),
+                "village",
+                "w1",
+                P256Key.generate().publicKey());
     }
 
     private Map<String, String> headersAt(String host) {
