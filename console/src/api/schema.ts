@@ -325,12 +325,10 @@ export interface CreateInstanceRequest {
   running?: boolean | null;
   command?: string[] | null;
   environment?: Record<string, string | null>;
-  ports?:
-    | {
-        outside: number;
-        inside: number;
-      }[]
-    | null;
+  ports?: {
+    outside: number;
+    inside: number;
+  }[] | null;
   node?: string | null;
   zone?: string | null;
   apart?: string | null;
@@ -1026,25 +1024,6 @@ export interface NodeList {
   revision: number;
 }
 
-export interface Offer {
-  images: {
-    id: string;
-    name: string;
-  }[];
-  flavors: {
-    id: string;
-    name: string;
-  }[];
-  networks: {
-    id: string;
-    name: string;
-  }[];
-  keypairs: {
-    id: string;
-    name: string;
-  }[];
-}
-
 export interface Operation {
   id: string;
   name: string;
@@ -1094,6 +1073,25 @@ export interface Problem {
   status: number;
   code: string;
   detail: string;
+}
+
+export interface ProjectInventory {
+  images: {
+    id: string;
+    name: string;
+  }[];
+  flavors: {
+    id: string;
+    name: string;
+  }[];
+  networks: {
+    id: string;
+    name: string;
+  }[];
+  keypairs: {
+    id: string;
+    name: string;
+  }[];
 }
 
 export interface PullImageRequest {
@@ -1428,13 +1426,11 @@ export interface UpdateInstanceRequest {
 export interface UpdateNodeRequest {
   name?: string | null;
   zone?: string | null;
-  links?:
-    | {
-        number?: number | null;
-        address: string;
-        priority?: number | null;
-      }[]
-    | null;
+  links?: {
+    number?: number | null;
+    address: string;
+    priority?: number | null;
+  }[] | null;
   publicAddress?: string | null;
   coefficientMilli?: number | null;
   availability?: null | "active" | "drained" | "maintenance";

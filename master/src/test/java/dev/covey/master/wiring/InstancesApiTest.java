@@ -152,7 +152,8 @@ final class InstancesApiTest {
         assertThat(
                         root.post(
                                         IMAGES,
-                                        "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1,\"layout\":\"root\"}")
+                                        "{\"name\":\"x\",\"digest\":\"x\",\"bytes\":1024,"
+                                                + " \"layout\":\"archive\"}")
                                 .text())
                 .contains("digest");
         assertThat(root.get(INSTANCES).json().path("items")).isEmpty();
