@@ -126,7 +126,8 @@ record EgressRuleset(
         return rules(open, "daddr . tcp dport", "return")
                 + match(nodes.keySet().stream().map(EgressRuleset::single).toList(), "goto refuse")
                 // Every address of this machine, whether the masters know it or not.
-                + "oif lo goto refuse\n";
+                + "oif lo goto refuse\n"
+                + "fib daddr type { broadcast, anycast } goto refuse\n";
     }
 
     private static String match(List<CidrBlock> networks, String verdict) {

@@ -1,7 +1,6 @@
 package dev.covey.master.membership;
 
 import dev.covey.model.json.Json;
-import dev.covey.pki.join.CidrBlock;
 import dev.covey.pki.x509.IpAddress;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
@@ -9,12 +8,11 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * The globally routable addresses that an agent found on its machine when it last registered, in
- * the row {@code o/addresses/ID}. They include addresses that the node's links do not name.
+ * The addresses that an agent found on its machine when it last registered, in the row {@code
+ * o/addresses/ID}. They include addresses that the node's links do not name.
  */
 public record ObservedAddresses(List<String> addresses) {
-    private static final int MAX_ADDRESSES = 16;
-    private static final CidrBlock UNIQUE_LOCAL = CidrBlock.parse("fc00::/7");
+    private static final int MAX_ADDRESSES = 64;
 
     /** Returns the key of a node's row. */
     public static String row(String node) {
@@ -34,10 +32,6 @@ public record ObservedAddresses(List<String> addresses) {
                 reported.stream()
                         .filter(IpAddress::is)
                         .map(InetAddress::ofLiteral)
-                        .filter(
-                                address ->
-                                        !address.isSiteLocalAddress()
-                                                && !UNIQUE_LOCAL.contains(address))
                         .limit(MAX_ADDRESSES)
                         .map(InetAddress::getHostAddress)
                         .sorted()

@@ -30,6 +30,12 @@ final class BaseConfig {
      */
     static final String PUBLIC_ONLY = "public-only";
 
+    /**
+     * Outbound for TCP of users without an allow list. It resolves names to public addresses only,
+     * which still protects private networks if another program removes the kernel filter.
+     */
+    static final String INTERNET_TCP = "internet-tcp";
+
     private static final String IPPROTO_IP = "0";
     private static final String IP_TTL = "2";
     private static final String IPPROTO_IPV6 = "41";
@@ -110,18 +116,28 @@ final class BaseConfig {
                         Map.of("domainStrategy", "ForceIPv4v6", "dialerProxy", DIRECT)));
         outbounds.add(classified(TrafficClasses.HANDSHAKE_ONLY));
         TrafficClasses.forUsers().forEach(each -> outbounds.add(classified(each)));
+        outbounds.add(
+                freedom(
+                        INTERNET_TCP,
+                        Map.of(
+                                "customSockopt",
+                                ttlOptions(TrafficClasses.INTERNET),
+                                "domainStrategy",
+                                "ForceIP",
+                                "happyEyeballs",
+                                Map.of("tryDelayMs", 250))));
         return outbounds;
     }
 
     private static Object classified(int ttl) {
-        return freedom(
-                outbound(ttl),
-                Map.of(
-                        "customSockopt",
-                        List.of(
-                                option("", IPPROTO_IP, IP_TTL, ttl),
-                                option("tcp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl),
-                                option("udp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl))));
+        return freedom(outbound(ttl), Map.of("customSockopt", ttlOptions(ttl)));
+    }
+
+    private static List<Object> ttlOptions(int ttl) {
+        return List.of(
+                option("", IPPROTO_IP, IP_TTL, ttl),
+                option("tcp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl),
+                option("udp6", IPPROTO_IPV6, IPV6_UNICAST_HOPS, ttl));
     }
 
     private static Object freedom(String tag, Map<String, Object> socketOptions) {

@@ -68,6 +68,7 @@ final class RoutingRules {
                     }
                 });
         addForUsers(Map.of("network", "tcp", "ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
+        addForUsers(Map.of("network", "tcp"), BaseConfig.INTERNET_TCP);
         addForUsers(Map.of("network", "tcp,udp"), BaseConfig.outbound(TrafficClasses.INTERNET));
     }
 

@@ -46,11 +46,12 @@ final class EgressScenario extends XrayFixture {
     /** Not even an allow list of all networks opens these. */
     private static final List<String> MACHINES =
             words(
-                    """
+"""
                     127.0.0.1 127.9.9.9 0.0.0.0 :: ::1 ::ffff:127.0.0.1 169.254.169.254
                     168.63.129.16 100.100.100.200 fd00:ec2::254 11.0.0.1 2a00::1 11.9.9.9
-                    11.8.8.8 10.9.9.9\
-                    """);
+                    11.8.8.8 10.9.9.9 11.0.0.255
+\
+""");
 
     private static final List<String> ADDRESSES =
             Stream.of(PUBLIC, PRIVATE, MACHINES).flatMap(List::stream).toList();
@@ -63,16 +64,17 @@ final class EgressScenario extends XrayFixture {
                             e.printStackTrace();
                             Runtime.getRuntime().halt(1);
                         });
-        Files.write(
-                Path.of("/etc/hosts"),
-                ADDRESSES.stream()
-                        .map(
-                                each ->
-                                        each
-                                                + " "
-                                                + name(each)
-                                                + (each.equals("127.0.0.1") ? " localhost" : ""))
-                        .toList());
+        List<String> hosts =
+                new ArrayList<>(ADDRESSES.stream().map(each -> each + " " + name(each)).toList());
+        // A name with several addresses takes another path in the core, which races them.
+        hosts.addAll(
+                List.of(
+                        "127.0.0.1 localhost",
+                        OWN + " own.test",
+                        "2a00::1 own.test",
+                        "11.1.1.1 dual.test",
+                        "2a01::1 dual.test"));
+        Files.write(Path.of("/etc/hosts"), hosts);
         AddressEcho.main();
         AddressEcho.serveRebindingDns();
         EgressScenario scenario = new EgressScenario();
@@ -97,6 +99,8 @@ final class EgressScenario extends XrayFixture {
         assertReaches(
                 employee, withNames(Stream.concat(PUBLIC.stream(), PRIVATE.stream()).toList()));
         assertReaches(customer, withNames(PUBLIC));
+        assertThat(reachedByTcp(customer, words("own.test dual.test")))
+                .containsExactly("dual.test");
         assertRebindingFails(customer);
         assertThat(ask(customer, NODE, AddressEcho.PUBLIC_PORT)).isEqualTo(NODE);
         assertThat(ask(customer, OWN, AddressEcho.PUBLIC_PORT)).isEqualTo(OWN);
@@ -108,6 +112,9 @@ final class EgressScenario extends XrayFixture {
         assertReaches(employee, withNames(List.of("11.1.1.1", "2a01::1", NODE)));
 
         shell("nft flush ruleset && mount --bind /bin/false $(command -v nft)");
+        assertThat(reachedByTcp(customer, withNames(words("127.0.0.1 10.1.1.1"))))
+                .as("without agent and filter")
+                .isEmpty();
         driver = driver();
         assertThat(driver.ensureRunning()).isEqualTo(core);
         driver.route(List.of(customers, staff));
