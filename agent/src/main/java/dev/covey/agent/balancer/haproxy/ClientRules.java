@@ -50,6 +50,8 @@ final class ClientRules {
         if (balancer.getHttp()) {
             lines.add("timeout http-request " + policy.requestTimeoutSeconds() + "s");
             lines.add("option http-buffer-request");
+            // Bounds a stalled TLS handshake, and a body that stalls after the buffered part.
+            lines.add("timeout client " + Math.max(60, policy.requestTimeoutSeconds()) + "s");
             lines.add("timeout http-keep-alive 75s");
             // Closing an idle connection on reload or drain would race with its next request.
             lines.add("option idle-close-on-response");
