@@ -10,6 +10,7 @@ import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.resource.Resources;
 import java.security.PublicKey;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,8 @@ public final class RelayCertificateOrder {
 
     /**
      * Returns the order for a node's public address. A node chooses that address when it joins, so
-     * one that leads to a master is left out: browsers compare nothing but the host.
+     * one that belongs to a master or an older node is left out: browsers compare nothing but the
+     * host.
      */
     public static CertificateTemplate of(
             Resources resources, String cluster, String node, PublicKey key) {
@@ -49,8 +51,10 @@ public final class RelayCertificateOrder {
         resources
                 .ownCluster()
                 .ifPresent(cluster -> hosts.addAll(cluster.spec().stableAddress().hosts()));
+        Instant joined = resources.require(Type.NODE, self).meta().createdAt();
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
-            if (node.spec().master() && !node.id().equals(self)) {
+            boolean older = node.meta().createdAt().isBefore(joined);
+            if ((older || node.spec().master()) && !node.id().equals(self)) {
                 hosts.add(node.spec().publicAddress());
                 node.spec().links().forEach(link -> hosts.add(link.address()));
             }
