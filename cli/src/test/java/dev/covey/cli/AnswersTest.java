@@ -87,7 +87,7 @@ final class AnswersTest {
             int before = master.asked().size();
             CliRunner.Ended ended = CliRunner.run(directory, write);
             assertThat(ended.exit()).as(write.toString()).isEqualTo(7);
-            assertThat(ended.err()).contains("may have been done").contains("before you repeat");
+            assertThat(ended.err()).contains("may have been applied").contains("before you retry");
             assertThat(ended.err().lines()).hasSize(1);
             assertThat(master.asked().stream().skip(before).map(FakeMaster.Asked::requestId))
                     .doesNotContainNull()
@@ -102,7 +102,7 @@ final class AnswersTest {
         for (List<String> write : WRITES) {
             CliRunner.Ended ended = CliRunner.run(directory, write);
             assertThat(ended.exit()).as(write.toString()).isEqualTo(6);
-            assertThat(ended.err()).doesNotContain("may have been done");
+            assertThat(ended.err()).doesNotContain("may have been applied");
         }
     }
 
@@ -317,7 +317,7 @@ final class AnswersTest {
         for (String command :
                 List.of("user list", "user show x", "status", "masters", "quorum show", "nodes")) {
             CliRunner.Ended ended = CliRunner.run(directory, command.split(" "));
-            assertThat(ended.err()).doesNotContain("Exception").doesNotContain("should not");
+            assertThat(ended.err()).doesNotContain("Exception").doesNotContain("Internal error");
             assertThat(ended.exit()).isLessThan(8);
         }
     }

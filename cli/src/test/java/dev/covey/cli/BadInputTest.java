@@ -131,7 +131,10 @@ final class BadInputTest {
                                 : lines.computeIfAbsent(name, CliRunner::commands),
                         all);
         String said = ended.err();
-        assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("should not");
+        assertThat(said)
+                .as(shown(words))
+                .doesNotContain("Exception")
+                .doesNotContain("Internal error");
         assertThat(said.length()).as(shown(words)).isLessThan(3000);
         assertThat(said.codePoints().filter(c -> c != '\n').filter(BadInputTest::controls))
                 .as(shown(words) + " said " + said)

@@ -55,7 +55,7 @@ final class FleetCommandsTest {
     void whatEachClusterKeepsItselfIsNotAskedThroughAnother() {
         CliRunner.Ended ended = CliRunner.run(directory, "token", "list", "--cluster", "b");
         assertThat(ended.exit()).isEqualTo(2);
-        assertThat(ended.err()).contains("Ask it with --server");
+        assertThat(ended.err()).contains("Use --server");
     }
 
     @Test

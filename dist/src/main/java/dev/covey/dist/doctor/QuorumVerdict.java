@@ -24,7 +24,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
         if (seen.hasQuorum()) {
             return new QuorumVerdict(
                     State.PRESENT,
-                    "yes (%d of %d votes are there, %d needed)"
+                    "yes (%d of %d votes available, %d needed)"
                             .formatted(reached(seen), seen.voters().size(), needed(seen)),
                     "");
         }

@@ -65,7 +65,7 @@ final class InstancesTest {
                     .as("once more")
                     .contains("is ready");
             assertThat(machines.tried(master, "image import bad /etc/passwd"))
-                    .contains("no tar file");
+                    .contains("not a tar file");
             machines.covey(master, "flavor create small --cpu 0.5 --memory 64MiB");
             assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
             machines.covey(master, "instance delete early --yes");

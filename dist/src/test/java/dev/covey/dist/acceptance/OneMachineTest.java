@@ -125,7 +125,7 @@ final class OneMachineTest {
         String again = host.run("cat " + DATA + "/lock");
         assertThat(again).isNotEqualTo(process);
         assertThat(host.run(SOON, covey + "up 2>&1"))
-                .contains("Client link", "It runs already, as process " + again.strip());
+                .contains("Client link", "already running as process " + again.strip());
         host.run(SOON, covey + "up --service");
         assertThat(host.run("cat " + DATA + "/lock")).isEqualTo(again);
         assertThat(host.run("stat -c %a " + DATA + "/log/covey.log")).isEqualTo("600\n");
@@ -142,7 +142,7 @@ final class OneMachineTest {
         String line = host.run(SOON, covey + "join-info -o json");
         String pin = line.replaceAll("(?s).*(sha256//[^']*)'.*", "$1");
 
-        refusedHere("up --port-base 9000", "Expected --port-base 8440, with which this node");
+        refusedHere("up --port-base 9000", "Expected --port-base 8440, which this node");
         refusedHere("up --name other", "Expected cluster 'other'");
         refusedHere("server --zone b", "to be free, but process");
         host.run(
@@ -216,7 +216,7 @@ final class OneMachineTest {
                                 + files("c", "c"));
 
         assertThat(said.indexOf("/sub/")).isPositive().isLessThan(said.indexOf("vless://"));
-        assertThat(said).doesNotContain("Apps take");
+        assertThat(said).doesNotContain("Apps accept");
         assertThat(shown()).isEqualTo(serial("one"));
         theClusterIsReachedAsBefore();
 

@@ -153,7 +153,7 @@ final class QuorumRecoveryTest {
                     "written %d ms after the survivor was started%n",
                     (System.nanoTime() - began) / 1_000_000);
             assertThat(machines.covey(three, "quorum show"))
-                    .contains("Recovered", "epoch 2 begun on three", "root@three, without");
+                    .contains("Recovered", "epoch 2 started on three", "root@three, without");
             assertThat(machines.covey(three, "route list")).contains("before", "after");
             assertThat(machines.tried(three, "quorum recover")).contains("a majority of them");
         }
@@ -191,10 +191,16 @@ final class QuorumRecoveryTest {
             for (LabHost host : lost) {
                 String only = machines.covey(host, "quorum diverged");
                 System.out.println(only);
-                assertThat(only).contains("Only here is this", "created  route", "theirs", "root@");
+                assertThat(only)
+                        .contains(
+                                "These changes exist only here",
+                                "created  route",
+                                "theirs",
+                                "root@");
                 assertThat(only).doesNotContain("before", "anna");
                 assertThat(machines.tried(host, "quorum recover")).contains("in epoch 2 already");
-                assertThat(machines.tried(host, "doctor")).contains("went on without this master");
+                assertThat(machines.tried(host, "doctor"))
+                        .contains("recovered without this master");
             }
             assertThat(machines.covey(three, "route list")).doesNotContain("theirs");
             assertThat(machines.exit(three, "quorum diverged")).isEqualTo(4);

@@ -80,7 +80,7 @@ class NodeOptionsTest {
     @Test
     void aNodeThatIsThereRefusesTheRestWithTheRemedy() {
         DataDirectory directory = holding(Set.of(NodeRole.MASTER));
-        refused(directory, "--port-base 8440, with which", "--port-base", "9000");
+        refused(directory, "--port-base 8440, which", "--port-base", "9000");
         refused(directory, "'covey node readdress'", "--link1", "10.0.0.9");
         refused(directory, "'covey node readdress'", "--link0", "10.0.0.1,priority=7");
         refused(directory, "--listen 192.0.2.77 to be an address", "--listen", "192.0.2.77");

@@ -50,7 +50,7 @@ final class LostAnswerTest {
                         new NodeJoiner(Clock.system(), "development", notes::add)
                                 .join(through, data, plan());
                 assertThat(proxy.cut()).isTrue();
-                assertThat(notes).anyMatch(note -> note.startsWith("No answer yet"));
+                assertThat(notes).anyMatch(note -> note.startsWith("No response yet"));
                 assertThat(data.unfinished()).isFalse();
                 assertThat(ids(api)).containsExactly(joined.nodeId());
             }

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,6 +214,6 @@ final class EgressScenario extends XrayFixture {
     }
 
     private static List<String> words(String text) {
-        return List.of(text.split("\\s+"));
+        return List.of(text.strip().split("\\s+"));
     }
 }
