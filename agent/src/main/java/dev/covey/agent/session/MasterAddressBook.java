@@ -57,7 +57,7 @@ public final class MasterAddressBook {
         }
     }
 
-    /** Loads the list from a file; see {@link #MasterBook(Shelf, Certificates, Optional)}. */
+    /** Loads the list from a file. */
     public MasterAddressBook(Path file, AgentCertificates certificates, Optional<LocalMaster> own) {
         this(TextStorage.file(file), certificates, own);
     }

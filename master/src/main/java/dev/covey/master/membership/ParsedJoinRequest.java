@@ -96,10 +96,6 @@ record ParsedJoinRequest(
         }
     }
 
-    private static ProblemException invalid(String field, String expected) {
-        return new ProblemException(new Problem.Invalid(field, expected, "missing"));
-    }
-
     /** The request to join the cluster. */
     record JoinClusterRequest(
             String secretId,
