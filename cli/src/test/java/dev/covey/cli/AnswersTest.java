@@ -155,7 +155,7 @@ final class AnswersTest {
                 "a#3#true#1##yes (3 of 3 votes#the loss of 1 more vote",
                 "a#4#true#2#'z'#yes (4 of 3 votes#2 more votes, but not of zone z",
                 "a#2#true#0##yes (2 of 3 votes#no further loss of a vote",
-                "#3#false#1##NO (this master knows no leader; 3 have votes#nothing is written here",
+                "#3#false#1##NO (this master knows no leader; 3 have votes#writes are blocked",
             })
     void theQuorumIsToldInWords(String row) {
         String[] parts = row.split("#");
@@ -291,7 +291,7 @@ final class AnswersTest {
                         """
                         Check
                           Debian 12
-                        covey: Failed: Expected less. 'covey operation retry op' tries again.
+                        covey: Failed: Expected less. To try again, run 'covey operation retry op'.
                         """);
     }
 

@@ -85,7 +85,7 @@ final class ElasticTest {
             assertThat(web().path("decisions").path(0).path("why").asString(""))
                     .contains("busy, more than 70 %");
             assertThat(machines.covey(master, "cluster rollout web --image second"))
-                    .contains("instances are healthy");
+                    .contains("instances are updated");
             assertThat(asked(one, "version")).isEqualTo("second");
             one.run("podman kill $(podman ps -q | head -n 1)");
             until(

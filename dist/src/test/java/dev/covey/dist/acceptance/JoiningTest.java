@@ -104,7 +104,7 @@ final class JoiningTest {
         VpnTestCluster.until("it waits", () -> join.output().contains("node approve two"));
         assertThat(machines.covey(one, "join-info --pending"))
                 .contains("two", "10.77.0.2", key(join.output()));
-        assertThat(machines.covey(one, "node reject two")).contains("rejected");
+        assertThat(machines.covey(one, "node reject two")).contains("Rejected");
         assertThat(join.await(SOON)).as(join::output).isEqualTo(5);
         assertThat(join.output()).contains("rejected it");
         assertThat(two.exitOf(SOON, "test -e /var/lib/covey")).as("nothing is left").isNotZero();

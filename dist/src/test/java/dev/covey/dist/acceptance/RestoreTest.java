@@ -41,7 +41,8 @@ final class RestoreTest {
 
         assertThat(machines.tried(one, "backup save")).contains("covey backup schedule");
         String schedule = "backup schedule --to /root/backups --every 0h";
-        assertThat(one.tried(BOUND, PASSPHRASE + machines.command(schedule))).contains("Done");
+        assertThat(one.tried(BOUND, PASSPHRASE + machines.command(schedule)))
+                .contains("Schedule saved");
         assertThat(machines.covey(one, "backup save")).contains("Write the backup", "Store it");
         String list = machines.covey(one, "backup list");
         String file = list.lines().filter(l -> l.contains(".backup")).findFirst().orElseThrow();
