@@ -1,7 +1,7 @@
 package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Renewed;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,8 @@ public final class CertificateMessages {
      * @param certificates DER, the node's own first
      * @param believed SHA-256 of the trusted CAs, hex, the issuing one first
      */
-    public static Held held(List<byte[]> certificates, List<String> believed) {
-        Held.Builder held = Held.newBuilder().addAllBelieved(believed);
+    public static HeldCertificates held(List<byte[]> certificates, List<String> believed) {
+        HeldCertificates.Builder held = HeldCertificates.newBuilder().addAllBelieved(believed);
         certificates.forEach(c -> held.addCertificates(ByteString.copyFrom(c)));
         return held.build();
     }

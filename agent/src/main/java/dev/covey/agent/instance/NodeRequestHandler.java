@@ -5,9 +5,9 @@ import dev.covey.agent.session.NodeRequestListener;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.Content;
-import dev.covey.wire.v1.Errand;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -40,11 +40,12 @@ public final class NodeRequestHandler implements NodeRequestListener {
     }
 
     @Override
-    public void onRequest(Errand errand, Supplier<BlockingBidiStream<Told, Said>> answer) {
+    public void onRequest(
+            NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer) {
         tasks.execute(
                 () -> {
                     boolean isFree = free.tryAcquire();
-                    try (BlockingBidiStream<Told, Said> master = answer.get()) {
+                    try (BlockingBidiStream<NodeRequestInput, NodeReply> master = answer.get()) {
                         Reply reply = new Reply(errand.getId(), master);
                         if (isFree) {
                             execute(errand, master, reply);
@@ -63,7 +64,8 @@ public final class NodeRequestHandler implements NodeRequestListener {
                 });
     }
 
-    private void execute(Errand errand, BlockingBidiStream<Told, Said> master, Reply reply)
+    private void execute(
+            NodeRequest errand, BlockingBidiStream<NodeRequestInput, NodeReply> master, Reply reply)
             throws IOException {
         String instance = errand.getInstance();
         try {
@@ -101,16 +103,16 @@ public final class NodeRequestHandler implements NodeRequestListener {
     /** Streams the response to one request back to the caller. */
     private static final class Reply implements ImageExporter.Output {
         private final String errand;
-        private final BlockingBidiStream<Told, Said> master;
+        private final BlockingBidiStream<NodeRequestInput, NodeReply> master;
         private boolean begun;
         private volatile boolean gone;
 
-        Reply(String errand, BlockingBidiStream<Told, Said> master) {
+        Reply(String errand, BlockingBidiStream<NodeRequestInput, NodeReply> master) {
             this.errand = errand;
             this.master = master;
         }
 
-        private synchronized void send(Said.Builder said) throws IOException {
+        private synchronized void send(NodeReply.Builder said) throws IOException {
             if (!begun) {
                 begun = true;
                 said.setErrand(errand);
@@ -128,30 +130,30 @@ public final class NodeRequestHandler implements NodeRequestListener {
 
         @Override
         public void begun() throws IOException {
-            send(Said.newBuilder());
+            send(NodeReply.newBuilder());
         }
 
         @Override
         public void output(byte[] bytes) throws IOException {
-            send(Said.newBuilder().setOutput(ByteString.copyFrom(bytes)));
+            send(NodeReply.newBuilder().setOutput(ByteString.copyFrom(bytes)));
         }
 
         @Override
         public void errors(byte[] bytes) throws IOException {
-            send(Said.newBuilder().setErrors(ByteString.copyFrom(bytes)));
+            send(NodeReply.newBuilder().setErrors(ByteString.copyFrom(bytes)));
         }
 
         @Override
         public void content(Content content) throws IOException {
-            send(Said.newBuilder().setContent(content));
+            send(NodeReply.newBuilder().setContent(content));
         }
 
         void exited(int code) throws IOException {
-            send(Said.newBuilder().setExitCode(code));
+            send(NodeReply.newBuilder().setExitCode(code));
         }
 
         void failed(String why) throws IOException {
-            send(Said.newBuilder().setFailure(why));
+            send(NodeReply.newBuilder().setFailure(why));
         }
 
         @Override

@@ -2,9 +2,9 @@ package dev.covey.agent.instance;
 
 import com.google.protobuf.ByteString;
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Size;
-import dev.covey.wire.v1.Told;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -19,12 +19,12 @@ final class RemoteStdin extends InputStream {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
-    private final BlockingBidiStream<Told, Said> master;
+    private final BlockingBidiStream<NodeRequestInput, NodeReply> master;
     private final Consumer<Size> resized;
     private ByteString left = ByteString.EMPTY;
     private boolean ended;
 
-    RemoteStdin(BlockingBidiStream<Told, Said> master, Consumer<Size> resized) {
+    RemoteStdin(BlockingBidiStream<NodeRequestInput, NodeReply> master, Consumer<Size> resized) {
         this.master = master;
         this.resized = resized;
     }
@@ -51,7 +51,7 @@ final class RemoteStdin extends InputStream {
 
     private void receive() throws IOException {
         try {
-            Optional<Told> told = master.next(POLL_TIMEOUT);
+            Optional<NodeRequestInput> told = master.next(POLL_TIMEOUT);
             if (told.isEmpty()) {
                 ended = master.isExhausted();
                 return;

@@ -1,6 +1,6 @@
 package dev.covey.agent.session;
 
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public interface AgentCertificates {
     void updateTrust(List<byte[]> authorities, String replacedKey);
 
     /** Returns this node's certificates and trusted CAs, for the active master. Called often. */
-    Held held();
+    HeldCertificates held();
 
     /** Returns whether one of the cluster's CAs signed the content under a heading. */
     boolean verify(String heading, byte[] content, byte[] signature);

@@ -22,7 +22,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.Refused;
@@ -117,7 +117,7 @@ public final class MasterSessionHandler {
     private long reportSent = -1;
     private long askAt = Long.MIN_VALUE;
     private long renewalAt = Long.MIN_VALUE;
-    private Held held = Held.getDefaultInstance();
+    private HeldCertificates held = HeldCertificates.getDefaultInstance();
     private String usageCore = "";
     private long usageSent;
 
@@ -370,7 +370,7 @@ public final class MasterSessionHandler {
     }
 
     private void sendHeld() {
-        Held now = dependencies.certificates().held();
+        HeldCertificates now = dependencies.certificates().held();
         if (!now.equals(held)) {
             held = now;
             stream.send(FromAgent.newBuilder().setHeld(now).build());

@@ -1,9 +1,9 @@
 package dev.covey.agent.session;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.Errand;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.util.function.Supplier;
 
 /**
@@ -21,5 +21,6 @@ public interface NodeRequestListener {
      *
      * @param answer opens the reply stream; call it at most once
      */
-    void onRequest(Errand errand, Supplier<BlockingBidiStream<Told, Said>> answer);
+    void onRequest(
+            NodeRequest errand, Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> answer);
 }

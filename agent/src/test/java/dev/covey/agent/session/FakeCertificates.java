@@ -2,7 +2,7 @@ package dev.covey.agent.session;
 
 import com.google.protobuf.ByteString;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeCertificates implements AgentCertificates {
     boolean due;
     boolean keysDue;
-    Held held = Held.getDefaultInstance();
+    HeldCertificates held = HeldCertificates.getDefaultInstance();
     Optional<String> keys = Optional.empty();
     @Nullable String chain;
 
@@ -46,7 +46,7 @@ final class FakeCertificates implements AgentCertificates {
     }
 
     @Override
-    public Held held() {
+    public HeldCertificates held() {
         return held;
     }
 

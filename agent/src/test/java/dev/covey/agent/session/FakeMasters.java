@@ -14,9 +14,9 @@ import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
 import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Refused;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,7 +101,7 @@ final class FakeMasters implements MasterDialer {
             }
 
             @Override
-            public BlockingBidiStream<Told, Said> openReply() {
+            public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
                 throw new AssertionError("nobody here has errands");
             }
 

@@ -17,7 +17,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromAgent.MessageCase;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.HeartbeatSeen;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Refused;
 import dev.covey.wire.v1.Renewed;
 import dev.covey.wire.v1.Trust;
@@ -87,7 +87,7 @@ final class RoleAssignmentListenerTest {
 
     private static FromMaster.Builder toBeAMaster() {
         return FromMaster.newBuilder()
-                .setOffice(dev.covey.wire.v1.Office.newBuilder().setMaster(true));
+                .setOffice(dev.covey.wire.v1.RoleAssignment.newBuilder().setMaster(true));
     }
 
     @Test
@@ -125,7 +125,7 @@ final class RoleAssignmentListenerTest {
             pass(connector, Duration.ofSeconds(1));
             Renewed.Builder renewed = Renewed.newBuilder().addChain(ByteString.copyFromUtf8(key));
             m1.say(FromMaster.newBuilder().setRenewed(renewed));
-            certificates.held = Held.newBuilder().addBelieved(key).build();
+            certificates.held = HeldCertificates.newBuilder().addBelieved(key).build();
             pass(connector, Duration.ofSeconds(1));
         }
         assertThat(m1.heard(MessageCase.RENEWAL)).hasSize(2);

@@ -8,7 +8,7 @@ import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.wire.CertificateMessages;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +22,13 @@ final class AgentCertificateAdapter implements AgentCertificates {
     private final NodeContext context;
     private final BooleanSupplier toBeMaster;
     private volatile String replaced = "";
-    private volatile Told last = new Told(null, List.of(), Held.getDefaultInstance());
+    private volatile Told last = new Told(null, List.of(), HeldCertificates.getDefaultInstance());
 
     /** The cached message, which is read constantly and changes about once a day. */
     private record Told(
-            @Nullable NodeIdentity identity, List<X509Certificate> console, Held message) {}
+            @Nullable NodeIdentity identity,
+            List<X509Certificate> console,
+            HeldCertificates message) {}
 
     /**
      * The certificates of a node.
@@ -86,7 +88,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
     }
 
     @Override
-    public Held held() {
+    public HeldCertificates held() {
         NodeIdentity now = identity().current();
         List<X509Certificate> console = identity().console();
         Told before = last;
@@ -98,7 +100,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
     }
 
     /** Only masters also report the CA certificates, which are the same on all nodes. */
-    private static Held message(NodeIdentity identity, List<X509Certificate> console) {
+    private static HeldCertificates message(NodeIdentity identity, List<X509Certificate> console) {
         List<X509Certificate> believed = identity.authorities().certificates();
         List<byte[]> certificates =
                 Stream.of(

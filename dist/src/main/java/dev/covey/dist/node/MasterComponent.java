@@ -63,7 +63,7 @@ import dev.covey.wire.MastersList;
 import dev.covey.wire.link.ForwardedService;
 import dev.covey.wire.link.MultipathServer;
 import dev.covey.wire.server.GrpcAgentServer;
-import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -250,7 +250,7 @@ final class MasterComponent implements MemberComponent {
     }
 
     /** Only called once the API has started, so the control plane exists. */
-    private void ask(String node, Errand errand) {
+    private void ask(String node, NodeRequest errand) {
         control.ask(node, errand);
     }
 

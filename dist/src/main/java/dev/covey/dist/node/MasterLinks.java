@@ -17,7 +17,7 @@ import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.link.ForwardedService;
 import dev.covey.wire.link.LinkHealth;
 import dev.covey.wire.link.MultipathClient;
-import dev.covey.wire.v1.LinkSight;
+import dev.covey.wire.v1.LinkReport;
 import dev.covey.wire.v1.Master;
 import java.io.IOException;
 import java.time.Duration;
@@ -147,7 +147,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     }
 
     /** Returns the health of the monitored links. */
-    List<LinkSight> sights() {
+    List<LinkReport> sights() {
         return carriers.entrySet().stream()
                 .flatMap(
                         each ->
@@ -156,8 +156,8 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 .toList();
     }
 
-    private static LinkSight sight(String master, LinkHealth health) {
-        return LinkSight.newBuilder()
+    private static LinkReport sight(String master, LinkHealth health) {
+        return LinkReport.newBuilder()
                 .setMaster(master)
                 .setAddress(health.address().host())
                 .setAnswers(health.healthy())

@@ -15,9 +15,9 @@ import dev.covey.runtime.store.WatchBatch;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AgentStreamAcceptor;
-import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.NodeRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +134,7 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     }
 
     /** Sends a request to a node, if it has a session. */
-    public void ask(String node, Errand errand) {
+    public void ask(String node, NodeRequest errand) {
         mailbox.post(
                 () ->
                         context.sessions()

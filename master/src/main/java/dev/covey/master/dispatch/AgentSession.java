@@ -6,8 +6,8 @@ import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
-import dev.covey.wire.v1.Office;
 import dev.covey.wire.v1.Refused;
+import dev.covey.wire.v1.RoleAssignment;
 import dev.covey.wire.v1.Trust;
 import dev.covey.wire.v1.UsageBatch;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ final class AgentSession {
     private final LinkedHashMap<String, Long> rivals = new LinkedHashMap<>();
 
     /** The role assignment last sent to the node. */
-    @Nullable Office office;
+    @Nullable RoleAssignment office;
 
     /** The trusted CAs and key rotation request last sent to the node. */
     Trust trust = Trust.getDefaultInstance();

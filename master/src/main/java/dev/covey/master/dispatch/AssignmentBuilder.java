@@ -30,10 +30,10 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.NeighbourItem;
+import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.PeerItem;
 import dev.covey.wire.v1.PortItem;
-import dev.covey.wire.v1.SeatItem;
 import dev.covey.wire.v1.SegmentItem;
 import java.util.List;
 import java.util.Map;
@@ -259,7 +259,7 @@ record AssignmentBuilder(SecretUnsealer unsealer, List<NodeAddress> nodeAddresse
             Resources resources) {
         if (!setting.network().isEmpty()) {
             item.setNetwork(
-                    SeatItem.newBuilder()
+                    NetworkAttachmentItem.newBuilder()
                             .setNetwork(setting.network())
                             .setRange(
                                     resources

@@ -5,7 +5,7 @@ import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Resource;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.wire.v1.FromMaster;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Renewal;
 import dev.covey.wire.v1.Renewed;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class CertificateRenewalHandler {
     }
 
     /** Records the certificates that a node reports. */
-    void held(AgentSession session, Held held) {
+    void held(AgentSession session, HeldCertificates held) {
         String node = session.node();
         Optional<String> name = context.member(node).map(Resource::name);
         if (name.isEmpty()) {

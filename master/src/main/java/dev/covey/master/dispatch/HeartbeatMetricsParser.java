@@ -7,7 +7,7 @@ import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
 import dev.covey.wire.v1.InstanceLoad;
-import dev.covey.wire.v1.LinkSight;
+import dev.covey.wire.v1.LinkReport;
 import dev.covey.wire.v1.MemberLoad;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Online;
@@ -98,7 +98,7 @@ final class HeartbeatMetricsParser {
                 Math.max(0, load.getConnections()));
     }
 
-    private static LinkMetrics link(LinkSight link) {
+    private static LinkMetrics link(LinkReport link) {
         return new LinkMetrics(
                 name(link.getMaster()),
                 name(link.getAddress()),

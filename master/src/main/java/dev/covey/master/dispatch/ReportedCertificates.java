@@ -7,7 +7,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class ReportedCertificates {
     private ReportedCertificates() {}
 
     /** Parses the report; empty unless the first certificate belongs to the node. */
-    static Optional<ObservedCertificates> read(String node, String name, Held held) {
+    static Optional<ObservedCertificates> read(String node, String name, HeldCertificates held) {
         try {
             List<X509Certificate> all =
                     held.getCertificatesList().stream()

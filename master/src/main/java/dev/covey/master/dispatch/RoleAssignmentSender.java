@@ -1,7 +1,7 @@
 package dev.covey.master.dispatch;
 
 import dev.covey.wire.v1.FromMaster;
-import dev.covey.wire.v1.Office;
+import dev.covey.wire.v1.RoleAssignment;
 
 /** Sends each node its role whenever that changes. For one thread. */
 final class RoleAssignmentSender {
@@ -27,11 +27,11 @@ final class RoleAssignmentSender {
     }
 
     /** Builds a node's role assignment. Only current and recent masters are looked up in Raft. */
-    private Office of(AgentSession session) {
+    private RoleAssignment of(AgentSession session) {
         String node = session.node();
         boolean master = context.member(node).filter(n -> n.spec().master()).isPresent();
         boolean was = session.office == null || session.office.getMember();
-        return Office.newBuilder()
+        return RoleAssignment.newBuilder()
                 .setMaster(master)
                 .setMember((master || was) && context.ports().group().test(node))
                 .build();

@@ -11,7 +11,7 @@ import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.util.List;
@@ -56,7 +56,7 @@ public record ImagePullJob(ImageReceiver parcels, PendingSshCredentials password
                 && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
             pull.setUser(user).setPassword(known.value());
         }
-        parcels.fetch(context, worker, Errand.newBuilder().setPull(pull), name);
+        parcels.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name);
         return "image " + name;
     }
 

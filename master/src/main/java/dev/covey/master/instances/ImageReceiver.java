@@ -10,8 +10,8 @@ import dev.covey.model.Type;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Content;
-import dev.covey.wire.v1.Errand;
-import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     private static final int PIECES_BETWEEN_LOOKS = 256;
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
-    void fetch(JobContext context, String node, Errand.Builder errand, String name)
+    void fetch(JobContext context, String node, NodeRequest.Builder errand, String name)
             throws InterruptedException, IOException {
         try (NodeRequestBroker.ActiveRequest worker = broker.ask(node, errand)) {
             Content content = heard(context, worker).getContent();
@@ -77,15 +77,15 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     }
 
     /** Waits for the worker's next message, checking periodically for cancellation. */
-    private static Said heard(JobContext context, NodeRequestBroker.ActiveRequest worker)
+    private static NodeReply heard(JobContext context, NodeRequestBroker.ActiveRequest worker)
             throws InterruptedException {
-        Optional<Said> said = worker.stream().next(LOOK);
+        Optional<NodeReply> said = worker.stream().next(LOOK);
         while (said.isEmpty() && !worker.stream().isExhausted()) {
             context.step();
             said = worker.stream().next(LOOK);
         }
         String why =
-                said.map(Said::getFailure)
+                said.map(NodeReply::getFailure)
                         .orElse("Its worker disconnected. Try again when it is back.");
         if (!why.isEmpty()) {
             throw new ProblemException(new Problem.Failed("image_failed", why));

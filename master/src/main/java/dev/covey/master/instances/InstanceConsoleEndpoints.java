@@ -25,12 +25,12 @@ import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.request.MessageBytes;
-import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.ReadLog;
 import dev.covey.wire.v1.Restart;
 import dev.covey.wire.v1.RunCommand;
 import dev.covey.wire.v1.Size;
-import dev.covey.wire.v1.Told;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
@@ -130,7 +130,8 @@ public final class InstanceConsoleEndpoints {
         if (failure.isPresent()) {
             return failureLog(failure.get(), what);
         }
-        NodeRequestBroker.ActiveRequest request = ask(call, Errand.newBuilder().setReadLog(what));
+        NodeRequestBroker.ActiveRequest request =
+                ask(call, NodeRequest.newBuilder().setReadLog(what));
         return ApiResponse.stream(
                 SseWriter.TYPE, out -> new InstanceOutputRelay(request, new SseWriter(out)).pass());
     }
@@ -173,7 +174,7 @@ public final class InstanceConsoleEndpoints {
             NodeRequestBroker.ActiveRequest request =
                     broker.ask(
                             failure.node(),
-                            Errand.newBuilder().setInstance(failure.id()).setReadLog(what));
+                            NodeRequest.newBuilder().setInstance(failure.id()).setReadLog(what));
             return ApiResponse.stream(
                     SseWriter.TYPE,
                     out ->
@@ -191,7 +192,7 @@ public final class InstanceConsoleEndpoints {
         return Math.min(Integer.parseInt(text), MAX_LINES);
     }
 
-    private NodeRequestBroker.ActiveRequest ask(ApiCall call, Errand.Builder errand) {
+    private NodeRequestBroker.ActiveRequest ask(ApiCall call, NodeRequest.Builder errand) {
         Resource<InstanceSpec, InstanceStatus> instance =
                 executor.reader().local().find(Type.INSTANCE, call.variable("instance"));
         WorkerInstanceCheck.expect(instance);
@@ -229,7 +230,7 @@ public final class InstanceConsoleEndpoints {
                         call,
                         new RecordInstanceExec(call.variable("instance"), command.getFirst()));
         NodeRequestBroker.ActiveRequest request =
-                ask(call, Errand.newBuilder().setRunCommand(what));
+                ask(call, NodeRequest.newBuilder().setRunCommand(what));
         String id = ids.id();
         running.put(id, new Running(call.caller().actor().name(), request));
         return ApiResponse.stream(
@@ -259,11 +260,11 @@ public final class InstanceConsoleEndpoints {
         int columns = body.columns().orElse(0);
         int rows = body.rows().orElse(0);
         if (columns > 0 && rows > 0) {
-            tell(request, Told.newBuilder().setSize(size(columns, rows)));
+            tell(request, NodeRequestInput.newBuilder().setSize(size(columns, rows)));
         }
         input.ifPresent(text -> tell(request, MessageBytes.inputMessage(bytes(text))));
         if (end) {
-            tell(request, Told.newBuilder().setEndOfInput(true));
+            tell(request, NodeRequestInput.newBuilder().setEndOfInput(true));
         }
         return ApiResponse.empty();
     }
@@ -277,7 +278,8 @@ public final class InstanceConsoleEndpoints {
     }
 
     /** Sends input to a command; drops it if the command has exited. */
-    private static void tell(NodeRequestBroker.ActiveRequest request, Told.Builder what) {
+    private static void tell(
+            NodeRequestBroker.ActiveRequest request, NodeRequestInput.Builder what) {
         try {
             var _ = request.stream().send(what.build());
         } catch (InterruptedException e) {
@@ -292,7 +294,7 @@ public final class InstanceConsoleEndpoints {
     }
 
     private ApiResponse restart(ApiCall call) {
-        ask(call, Errand.newBuilder().setRestart(Restart.getDefaultInstance())).close();
+        ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance())).close();
         return ApiResponse.empty();
     }
 
@@ -311,8 +313,13 @@ public final class InstanceConsoleEndpoints {
             Optional<String> input,
             Optional<Boolean> end,
             @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> columns,
-            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {}
+            @IntRange(min = 1, max = LARGEST_TERMINAL) Optional<Integer> rows) {
+        @Override
+        public String toString() {
+            return "TerminalInputRequest[redacted]";
+        }
+    }
 
-    /** The request to create one snapshot. */
+    /** The request to create a snapshot. */
     record CreateSnapshotRequest(String name) {}
 }

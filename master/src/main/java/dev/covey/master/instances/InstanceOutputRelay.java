@@ -3,7 +3,7 @@ package dev.covey.master.instances;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.json.Json;
 import dev.covey.wire.request.MessageBytes;
-import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.NodeReply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse)
     /** Relays until the output is complete or the client disconnects. */
     void pass() throws IOException {
         try (begun) {
-            Optional<Said> said = Optional.of(begun.first());
+            Optional<NodeReply> said = Optional.of(begun.first());
             while (said.isEmpty() || say(said.get())) {
                 said = begun.stream().next(LIFE);
                 if (said.isEmpty() && begun.stream().isExhausted()) {
@@ -53,7 +53,7 @@ record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWriter sse)
     }
 
     /** Relays one message; returns false if it was the last. */
-    private boolean say(Said said) throws IOException {
+    private boolean say(NodeReply said) throws IOException {
         switch (said.getWhatCase()) {
             case OUTPUT -> sse.send("output", data(MessageBytes.of(said.getOutput())));
             case ERRORS -> sse.send("errors", data(MessageBytes.of(said.getErrors())));

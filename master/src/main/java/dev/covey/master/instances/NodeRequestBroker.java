@@ -6,9 +6,9 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
-import dev.covey.wire.v1.Errand;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
     /** Maximum number of pending requests. */
     private static final int MOST = 500;
 
-    private final BiConsumer<String, Errand> session;
+    private final BiConsumer<String, NodeRequest> session;
     private final TaskRunner tasks;
     private final IdGenerator ids;
     private final Map<String, Waiting> waiting = new ConcurrentHashMap<>();
@@ -48,7 +48,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
      *
      * @param first the node's first reply
      */
-    public record ActiveRequest(Said first, BlockingBidiStream<Said, Told> stream)
+    public record ActiveRequest(
+            NodeReply first, BlockingBidiStream<NodeReply, NodeRequestInput> stream)
             implements AutoCloseable {
         @Override
         public void close() {
@@ -62,7 +63,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
      * @param session sends a request over a node's session, if it has one
      */
     public NodeRequestBroker(
-            BiConsumer<String, Errand> session, TaskRunner tasks, IdGenerator ids) {
+            BiConsumer<String, NodeRequest> session, TaskRunner tasks, IdGenerator ids) {
         this.session = session;
         this.tasks = tasks;
         this.ids = ids;
@@ -73,7 +74,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
      *
      * @throws ProblemException if the node reports a failure or does not reply
      */
-    public ActiveRequest ask(String node, Errand.Builder errand) {
+    public ActiveRequest ask(String node, NodeRequest.Builder errand) {
         if (waiting.size() >= MOST) {
             throw unavailable("Too many concurrent requests. Try again in a moment.");
         }
@@ -83,7 +84,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
         try {
             session.accept(node, errand.setId(id).build());
             ActiveRequest request = one.begun().get(BEGUN_WITHIN.toSeconds(), TimeUnit.SECONDS);
-            if (request.first().getWhatCase() == Said.WhatCase.FAILURE) {
+            if (request.first().getWhatCase() == NodeReply.WhatCase.FAILURE) {
                 request.close();
                 throw new ProblemException(
                         new Problem.Failed("errand_failed", request.first().getFailure()));
@@ -106,14 +107,14 @@ public final class NodeRequestBroker implements NodeReplyListener {
     }
 
     @Override
-    public void onReply(String node, BlockingBidiStream<Said, Told> stream) {
+    public void onReply(String node, BlockingBidiStream<NodeReply, NodeRequestInput> stream) {
         tasks.execute(() -> match(node, stream));
     }
 
     /** Matches a reply stream to its request, accepting it only from the node that was asked. */
-    private void match(String node, BlockingBidiStream<Said, Told> stream) {
+    private void match(String node, BlockingBidiStream<NodeReply, NodeRequestInput> stream) {
         try {
-            Optional<Said> first = stream.next(NAMED_WITHIN);
+            Optional<NodeReply> first = stream.next(NAMED_WITHIN);
             boolean taken =
                     first.flatMap(said -> Optional.ofNullable(waiting.get(said.getErrand())))
                             .filter(one -> one.node().equals(node))

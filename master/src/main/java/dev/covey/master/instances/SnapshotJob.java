@@ -6,7 +6,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.wire.v1.Errand;
+import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -42,8 +42,8 @@ public record SnapshotJob(ImageReceiver parcels) implements OperationJob {
                 context.resources()
                         .find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
         String node = instance.status().map(InstanceStatus::node).orElse("");
-        Errand.Builder errand =
-                Errand.newBuilder()
+        NodeRequest.Builder errand =
+                NodeRequest.newBuilder()
                         .setInstance(instance.id())
                         .setSnapshot(Snapshot.getDefaultInstance());
         parcels.fetch(context, node, errand, name);

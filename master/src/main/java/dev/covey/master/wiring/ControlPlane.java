@@ -11,10 +11,10 @@ import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.wire.server.AgentStream;
 import dev.covey.wire.server.AgentStreamAcceptor;
-import dev.covey.wire.v1.Errand;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Masters;
+import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Refused;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     }
 
     /** Sends a request to a node, if it has a session with this master. */
-    public void ask(String node, Errand errand) {
+    public void ask(String node, NodeRequest errand) {
         LeaderTerm now;
         synchronized (this) {
             now = term;

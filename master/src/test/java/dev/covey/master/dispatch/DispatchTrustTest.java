@@ -16,7 +16,7 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Trust;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,11 +47,11 @@ final class DispatchTrustTest {
         bench.settle();
     }
 
-    private Held held(String node) {
+    private HeldCertificates held(String node) {
         CertificateTemplate order =
                 CertificateTemplate.node(
                         "c1", node, P256Key.generate().publicKey(), Set.of(), Set.of());
-        return Held.newBuilder()
+        return HeldCertificates.newBuilder()
                 .addCertificates(
                         ByteString.copyFrom(
                                 X509Fingerprint.der(

@@ -2,9 +2,9 @@ package dev.covey.master.wiring;
 
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.server.NodeReplyListener;
-import dev.covey.wire.v1.Errand;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -13,16 +13,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Workers that answer each errand at once as a test says, or not at all. */
-final class FakeRequestWorker implements BiConsumer<String, Errand> {
+final class FakeRequestWorker implements BiConsumer<String, NodeRequest> {
 
     /** What is said about an errand; nothing for no answer. */
-    volatile Function<Errand, List<Said.Builder>> says = _ -> List.of();
+    volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
 
     /** Who answers, if it is not who was asked. */
     volatile String impostor = "";
 
-    final List<Errand> asked = new CopyOnWriteArrayList<>();
-    final List<Told> told = new CopyOnWriteArrayList<>();
+    final List<NodeRequest> asked = new CopyOnWriteArrayList<>();
+    final List<NodeRequestInput> told = new CopyOnWriteArrayList<>();
     private volatile NodeReplyListener listener = (_, _) -> {};
 
     void answersTo(NodeReplyListener master) {
@@ -30,28 +30,29 @@ final class FakeRequestWorker implements BiConsumer<String, Errand> {
     }
 
     @Override
-    public void accept(String node, Errand errand) {
+    public void accept(String node, NodeRequest errand) {
         asked.add(errand);
-        List<Said.Builder> all = says.apply(errand);
+        List<NodeReply.Builder> all = says.apply(errand);
         if (all.isEmpty()) {
             return;
         }
-        BlockingBidiStream<Said, Told> stream = new BlockingBidiStream<>(new Hearing());
-        StreamObserver<Said> speaking = stream.observer();
+        BlockingBidiStream<NodeReply, NodeRequestInput> stream =
+                new BlockingBidiStream<>(new Hearing());
+        StreamObserver<NodeReply> speaking = stream.observer();
         all.getFirst().setErrand(errand.getId());
         all.forEach(said -> speaking.onNext(said.build()));
         speaking.onCompleted();
         listener.onReply(impostor.isEmpty() ? node : impostor, stream);
     }
 
-    private final class Hearing extends CallStreamObserver<Told> {
+    private final class Hearing extends CallStreamObserver<NodeRequestInput> {
         @Override
         public boolean isReady() {
             return true;
         }
 
         @Override
-        public void onNext(Told message) {
+        public void onNext(NodeRequestInput message) {
             told.add(message);
         }
 

@@ -15,7 +15,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.wire.v1.Said;
+import dev.covey.wire.v1.NodeReply;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -58,13 +58,13 @@ final class InstanceConsoleTest {
         fixture.close();
     }
 
-    private static Said.Builder output(String text) {
-        return Said.newBuilder().setOutput(ByteString.copyFromUtf8(text));
+    private static NodeReply.Builder output(String text) {
+        return NodeReply.newBuilder().setOutput(ByteString.copyFromUtf8(text));
     }
 
     @Test
     void aLogIsPassedOnToItsEnd() {
-        fixture.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
+        fixture.worker.says = _ -> List.of(output("hi"), NodeReply.newBuilder().setExitCode(0));
         TestApiClient.Answer log = root.get(BLOG + "/log?lines=5");
         assertThat(log.text()).contains("event: output\ndata: {\"data\":\"aGk=\"}", "event: end");
         assertThat(fixture.worker.asked.getFirst().getReadLog().getLines()).isEqualTo(5);
@@ -74,7 +74,7 @@ final class InstanceConsoleTest {
     @Test
     void whatAWorkerCannotDoIsSaidAtOnce() {
         fixture.worker.says =
-                _ -> List.of(Said.newBuilder().setFailure("It is stopped: start it."));
+                _ -> List.of(NodeReply.newBuilder().setFailure("It is stopped: start it."));
         TestApiClient.Answer restart = root.post(BLOG + ":restart", "{}");
         assertThat(restart.status()).isEqualTo(502);
         assertThat(restart.text()).contains("It is stopped: start it.");
@@ -89,7 +89,7 @@ final class InstanceConsoleTest {
 
     @Test
     void aCommandIsNotedWithoutItsArguments() {
-        fixture.worker.says = _ -> List.of(Said.newBuilder().setExitCode(3));
+        fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(3));
         TestApiClient.Answer run =
                 root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
         assertThat(run.text()).contains("event: begun", "{\"code\":3}");
@@ -129,7 +129,7 @@ final class InstanceConsoleTest {
     @Test
     void theReasonOfAFailureIsShownEvenWithoutItsLog() {
         recordFailure("g1", "gone");
-        fixture.worker.says = _ -> List.of(Said.newBuilder().setFailure("No log."));
+        fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("No log."));
         assertThat(root.get("/v1/clusters/self/instance-failures").text()).contains("Code 1.");
         assertThat(root.get(BLOG.replace("blog", "gone") + "/log").text())
                 .contains("Code 1.", "No log.");
@@ -140,7 +140,7 @@ final class InstanceConsoleTest {
     void anExistingInstanceHidesAFailedOneOfItsNameUnlessThatIsRequested() {
         assertThat(root.get(BLOG + "/log?failed=true").code()).isEqualTo("not_failed");
         recordFailure("b0", "blog");
-        fixture.worker.says = _ -> List.of(output("hi"), Said.newBuilder().setExitCode(0));
+        fixture.worker.says = _ -> List.of(output("hi"), NodeReply.newBuilder().setExitCode(0));
         assertThat(root.get(BLOG + "/log").text()).doesNotContain("event: errors");
         assertThat(root.get(BLOG + "/log?failed=true").text()).contains("event: errors", "aGk=");
         assertThat(fixture.worker.asked)

@@ -9,8 +9,8 @@ import dev.covey.wire.server.AgentStreamAcceptor;
 import dev.covey.wire.server.AuthenticatedNode;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -175,7 +175,7 @@ public final class SimulatedConnection {
         }
 
         @Override
-        public BlockingBidiStream<Told, Said> openReply() {
+        public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
             throw new AssertionError("nobody here has errands");
         }
 

@@ -5,7 +5,7 @@ import dev.covey.agent.session.AgentCertificates;
 import dev.covey.agent.session.MasterAddressBook;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.wire.MastersList;
-import dev.covey.wire.v1.Held;
+import dev.covey.wire.v1.HeldCertificates;
 import dev.covey.wire.v1.Renewed;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -85,8 +85,8 @@ public final class SimulatedCertificates implements AgentCertificates {
     public void updateTrust(List<byte[]> authorities, String replacedKey) {}
 
     @Override
-    public Held held() {
-        return Held.getDefaultInstance();
+    public HeldCertificates held() {
+        return HeldCertificates.getDefaultInstance();
     }
 
     @Override

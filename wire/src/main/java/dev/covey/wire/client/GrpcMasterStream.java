@@ -2,8 +2,8 @@ package dev.covey.wire.client;
 
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.FromAgent;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 
@@ -33,7 +33,7 @@ final class GrpcMasterStream implements MasterStream {
     }
 
     @Override
-    public BlockingBidiStream<Told, Said> openReply() {
+    public BlockingBidiStream<NodeRequestInput, NodeReply> openReply() {
         return NodeRequestCall.on(channel);
     }
 

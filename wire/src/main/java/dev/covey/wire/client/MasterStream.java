@@ -2,8 +2,8 @@ package dev.covey.wire.client;
 
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.FromAgent;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 
 /**
  * The stream on which an agent sends session messages to a master. Non-blocking and thread-safe.
@@ -14,7 +14,7 @@ public interface MasterStream {
     void send(FromAgent message);
 
     /** Opens a stream for replying to a node request from this master. The caller closes it. */
-    BlockingBidiStream<Told, Said> openReply();
+    BlockingBidiStream<NodeRequestInput, NodeReply> openReply();
 
     /** Closes the connection immediately. Idempotent. */
     void close();

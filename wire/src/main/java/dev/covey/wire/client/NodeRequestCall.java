@@ -2,8 +2,8 @@ package dev.covey.wire.client;
 
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.ErrandsGrpc;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -12,32 +12,32 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC call in which an agent replies to a master's node request. */
-final class NodeRequestCall implements ClientResponseObserver<Said, Told> {
+final class NodeRequestCall implements ClientResponseObserver<NodeReply, NodeRequestInput> {
 
-    private @Nullable BlockingBidiStream<Told, Said> stream;
-    private @Nullable StreamObserver<Told> observer;
+    private @Nullable BlockingBidiStream<NodeRequestInput, NodeReply> stream;
+    private @Nullable StreamObserver<NodeRequestInput> observer;
 
     /** Starts a call on a session's channel. */
-    static BlockingBidiStream<Told, Said> on(ManagedChannel channel) {
+    static BlockingBidiStream<NodeRequestInput, NodeReply> on(ManagedChannel channel) {
         NodeRequestCall call = new NodeRequestCall();
         var _ = ErrandsGrpc.newStub(channel).answer(call);
         return Objects.requireNonNull(call.stream);
     }
 
     @Override
-    public void beforeStart(ClientCallStreamObserver<Said> out) {
+    public void beforeStart(ClientCallStreamObserver<NodeReply> out) {
         out.disableAutoRequestWithInitial(BlockingBidiStream.PREFETCH);
-        BlockingBidiStream<Told, Said> begun = new BlockingBidiStream<>(out);
+        BlockingBidiStream<NodeRequestInput, NodeReply> begun = new BlockingBidiStream<>(out);
         stream = begun;
         observer = begun.observer();
     }
 
-    private StreamObserver<Told> observer() {
+    private StreamObserver<NodeRequestInput> observer() {
         return Objects.requireNonNull(observer);
     }
 
     @Override
-    public void onNext(Told message) {
+    public void onNext(NodeRequestInput message) {
         observer().onNext(message);
     }
 

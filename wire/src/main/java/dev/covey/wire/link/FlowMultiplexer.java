@@ -1,8 +1,8 @@
 package dev.covey.wire.link;
 
 import com.google.protobuf.ByteString;
+import dev.covey.wire.v1.DataSegment;
 import dev.covey.wire.v1.Frame;
-import dev.covey.wire.v1.Parcel;
 import dev.covey.wire.v1.Receipt;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -75,7 +75,7 @@ final class FlowMultiplexer {
     }
 
     /** Sends data, blocking while the flow's window is full. */
-    void sendData(MultipathFlow flow, ByteString content, Parcel.End end)
+    void sendData(MultipathFlow flow, ByteString content, DataSegment.End end)
             throws InterruptedException {
         flow.enqueue(content, end).map(FlowMultiplexer::frame).ifPresent(this::send);
     }
@@ -92,14 +92,14 @@ final class FlowMultiplexer {
         activeStream().ifPresent(stream -> stream.send(frame));
     }
 
-    private static Frame frame(Parcel parcel) {
+    private static Frame frame(DataSegment parcel) {
         return Frame.newBuilder().setParcel(parcel).build();
     }
 
     /** Handles a parcel received on any link. */
-    void arrived(Parcel parcel) {
+    void arrived(DataSegment parcel) {
         long id = parcel.getFlow();
-        if (parcel.getEnd() == Parcel.End.BROKEN) {
+        if (parcel.getEnd() == DataSegment.End.BROKEN) {
             Optional.ofNullable(flows.get(id)).ifPresent(this::end);
             return;
         }
@@ -111,7 +111,7 @@ final class FlowMultiplexer {
         }
     }
 
-    private synchronized Optional<MultipathFlow> find(Parcel parcel) {
+    private synchronized Optional<MultipathFlow> find(DataSegment parcel) {
         MultipathFlow flow = flows.get(parcel.getFlow());
         if (flow == null && !over.contains(parcel.getFlow()) && flows.size() < MAX_FLOWS) {
             flow = new MultipathFlow(parcel.getFlow(), parcel.getDoor());
@@ -137,7 +137,7 @@ final class FlowMultiplexer {
     }
 
     private void sendAbort(long flow) {
-        send(frame(Parcel.newBuilder().setFlow(flow).setEnd(Parcel.End.BROKEN).build()));
+        send(frame(DataSegment.newBuilder().setFlow(flow).setEnd(DataSegment.End.BROKEN).build()));
     }
 
     /** Aborts all connections locally, because the peer is gone. */

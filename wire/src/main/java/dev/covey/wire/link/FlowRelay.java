@@ -1,7 +1,7 @@
 package dev.covey.wire.link;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.v1.Parcel;
+import dev.covey.wire.v1.DataSegment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,16 +50,16 @@ record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer)
         InputStream in = socket.getInputStream();
         byte[] bytes = new byte[MultipathFlow.MAX_PARCEL_BYTES];
         for (int n = in.read(bytes); n >= 0; n = in.read(bytes)) {
-            multiplexer.sendData(flow, ByteString.copyFrom(bytes, 0, n), Parcel.End.NONE);
+            multiplexer.sendData(flow, ByteString.copyFrom(bytes, 0, n), DataSegment.End.NONE);
         }
-        multiplexer.sendData(flow, ByteString.EMPTY, Parcel.End.LAST);
+        multiplexer.sendData(flow, ByteString.EMPTY, DataSegment.End.LAST);
     }
 
     private void write() throws IOException, InterruptedException {
         OutputStream out = socket.getOutputStream();
         while (true) {
-            Parcel parcel = flow.next();
-            if (parcel.getEnd() == Parcel.End.BROKEN) {
+            DataSegment parcel = flow.next();
+            if (parcel.getEnd() == DataSegment.End.BROKEN) {
                 close(socket);
                 return;
             }
@@ -68,7 +68,7 @@ record FlowRelay(Socket socket, MultipathFlow flow, FlowMultiplexer multiplexer)
             if (flow.isIdle() || parcel.getNumber() % RECEIPT_EACH == 0) {
                 multiplexer.sendReceipt(flow);
             }
-            if (parcel.getEnd() == Parcel.End.LAST) {
+            if (parcel.getEnd() == DataSegment.End.LAST) {
                 socket.shutdownOutput();
             }
         }

@@ -1,7 +1,7 @@
 package dev.covey.wire.link;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.v1.Parcel;
+import dev.covey.wire.v1.DataSegment;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,9 +26,9 @@ final class MultipathFlow {
 
     private final long id;
     private final int service;
-    private final Deque<Parcel> inFlight = new ArrayDeque<>();
-    private final Map<Long, Parcel> early = new HashMap<>();
-    private final BlockingQueue<Parcel> arrived = new LinkedBlockingQueue<>();
+    private final Deque<DataSegment> inFlight = new ArrayDeque<>();
+    private final Map<Long, DataSegment> early = new HashMap<>();
+    private final BlockingQueue<DataSegment> arrived = new LinkedBlockingQueue<>();
     private long given;
     private long inOrder;
     private long delivered;
@@ -58,7 +58,7 @@ final class MultipathFlow {
     /**
      * Numbers and buffers a parcel, blocking while the window is full. Returns empty once closed.
      */
-    synchronized Optional<Parcel> enqueue(ByteString content, Parcel.End end)
+    synchronized Optional<DataSegment> enqueue(ByteString content, DataSegment.End end)
             throws InterruptedException {
         while (inFlight.size() >= WINDOW && !over) {
             wait();
@@ -66,8 +66,8 @@ final class MultipathFlow {
         if (over) {
             return Optional.empty();
         }
-        Parcel parcel =
-                Parcel.newBuilder()
+        DataSegment parcel =
+                DataSegment.newBuilder()
                         .setFlow(id)
                         .setNumber(++given)
                         .setDoor(service)
@@ -75,7 +75,7 @@ final class MultipathFlow {
                         .setEnd(end)
                         .build();
         inFlight.add(parcel);
-        gaveLast |= end == Parcel.End.LAST;
+        gaveLast |= end == DataSegment.End.LAST;
         return Optional.of(parcel);
     }
 
@@ -88,12 +88,12 @@ final class MultipathFlow {
     }
 
     /** Returns the unacknowledged parcels in order, for resending on another link. */
-    synchronized List<Parcel> inFlight() {
+    synchronized List<DataSegment> inFlight() {
         return List.copyOf(inFlight);
     }
 
     /** Accepts a parcel in any order. Returns false if the peer violates the protocol. */
-    synchronized boolean receive(Parcel parcel) {
+    synchronized boolean receive(DataSegment parcel) {
         if (parcel.getNumber() <= inOrder) {
             return true; // duplicate
         }
@@ -102,7 +102,7 @@ final class MultipathFlow {
             return false;
         }
         early.put(parcel.getNumber(), parcel);
-        for (Parcel next = early.remove(inOrder + 1);
+        for (DataSegment next = early.remove(inOrder + 1);
                 next != null;
                 next = early.remove(inOrder + 1)) {
             inOrder++;
@@ -112,14 +112,14 @@ final class MultipathFlow {
     }
 
     /** Waits for the next parcel and returns it. */
-    Parcel next() throws InterruptedException {
+    DataSegment next() throws InterruptedException {
         return arrived.take();
     }
 
     /** Marks a parcel from {@link #next()} as delivered. */
-    synchronized void delivered(Parcel parcel) {
+    synchronized void delivered(DataSegment parcel) {
         delivered = parcel.getNumber();
-        passedLast |= parcel.getEnd() == Parcel.End.LAST;
+        passedLast |= parcel.getEnd() == DataSegment.End.LAST;
     }
 
     /** Returns whether both directions are finished and fully delivered. */
@@ -142,7 +142,7 @@ final class MultipathFlow {
         over = true;
         inFlight.clear();
         early.clear();
-        arrived.add(Parcel.newBuilder().setEnd(Parcel.End.BROKEN).build());
+        arrived.add(DataSegment.newBuilder().setEnd(DataSegment.End.BROKEN).build());
         notifyAll();
     }
 }

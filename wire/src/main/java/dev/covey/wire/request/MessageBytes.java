@@ -1,7 +1,7 @@
 package dev.covey.wire.request;
 
 import com.google.protobuf.ByteString;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeRequestInput;
 import java.nio.ByteBuffer;
 
 /** Converts the byte payloads of node requests for callers that do not depend on protobuf. */
@@ -15,7 +15,7 @@ public final class MessageBytes {
     }
 
     /** Wraps a command's standard input in a message. */
-    public static Told.Builder inputMessage(byte[] input) {
-        return Told.newBuilder().setInput(ByteString.copyFrom(input));
+    public static NodeRequestInput.Builder inputMessage(byte[] input) {
+        return NodeRequestInput.newBuilder().setInput(ByteString.copyFrom(input));
     }
 }

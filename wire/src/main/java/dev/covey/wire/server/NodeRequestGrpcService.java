@@ -2,8 +2,8 @@ package dev.covey.wire.server;
 
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.ErrandsGrpc;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
@@ -25,10 +25,10 @@ final class NodeRequestGrpcService extends ErrandsGrpc.ErrandsImplBase {
     }
 
     @Override
-    public StreamObserver<Said> answer(StreamObserver<Told> out) {
-        var call = (ServerCallStreamObserver<Told>) out;
+    public StreamObserver<NodeReply> answer(StreamObserver<NodeRequestInput> out) {
+        var call = (ServerCallStreamObserver<NodeRequestInput>) out;
         call.disableAutoRequest();
-        BlockingBidiStream<Said, Told> stream = new BlockingBidiStream<>(call);
+        BlockingBidiStream<NodeReply, NodeRequestInput> stream = new BlockingBidiStream<>(call);
         call.setOnCancelHandler(stream::lost);
         call.setOnCloseHandler(stream::lost);
         call.request(BlockingBidiStream.PREFETCH);

@@ -29,9 +29,9 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequestInput;
 import dev.covey.wire.v1.Renewal;
-import dev.covey.wire.v1.Said;
-import dev.covey.wire.v1.Told;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -65,7 +65,7 @@ class GrpcAgentServerTest {
     private final Hall hall = new Hall();
     private final MultipathServer links = new MultipathServer(Map.of(), Runnable::run, "");
     private final List<String> answers = new CopyOnWriteArrayList<>();
-    private final BlockingQueue<BlockingBidiStream<Said, Told>> exchanges =
+    private final BlockingQueue<BlockingBidiStream<NodeReply, NodeRequestInput>> exchanges =
             new LinkedBlockingQueue<>();
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private GrpcDialer dialer;
@@ -238,13 +238,14 @@ class GrpcAgentServerTest {
 
     @Test
     void an_errand_is_answered_beside_the_session() throws InterruptedException {
-        BlockingBidiStream<Told, Said> node = dial("m1").openReply();
-        assertThat(node.send(Said.newBuilder().setErrand("e1").build())).isTrue();
-        BlockingBidiStream<Said, Told> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
-        assertThat(here.next(LONG)).map(Said::getErrand).hasValue("e1");
+        BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
+        assertThat(node.send(NodeReply.newBuilder().setErrand("e1").build())).isTrue();
+        BlockingBidiStream<NodeReply, NodeRequestInput> here =
+                exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        assertThat(here.next(LONG)).map(NodeReply::getErrand).hasValue("e1");
 
-        here.send(Told.newBuilder().setEndOfInput(true).build());
-        assertThat(node.next(LONG)).map(Told::getEndOfInput).hasValue(true);
+        here.send(NodeRequestInput.newBuilder().setEndOfInput(true).build());
+        assertThat(node.next(LONG)).map(NodeRequestInput::getEndOfInput).hasValue(true);
         node.close();
         assertThat(here.next(LONG)).isEmpty();
         assertThat(here.isExhausted()).isTrue();
@@ -255,8 +256,9 @@ class GrpcAgentServerTest {
 
     @Test
     void who_does_not_listen_holds_the_other_up() throws InterruptedException {
-        BlockingBidiStream<Told, Said> node = dial("m1").openReply();
-        Said much = Said.newBuilder().setOutput(ByteString.copyFrom(new byte[64 << 10])).build();
+        BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
+        NodeReply much =
+                NodeReply.newBuilder().setOutput(ByteString.copyFrom(new byte[64 << 10])).build();
         AtomicInteger sent = new AtomicInteger();
         Thread speaking =
                 Thread.startVirtualThread(
@@ -269,7 +271,8 @@ class GrpcAgentServerTest {
                                 Thread.currentThread().interrupt();
                             }
                         });
-        BlockingBidiStream<Said, Told> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        BlockingBidiStream<NodeReply, NodeRequestInput> here =
+                exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
         await().atMost(LONG).until(() -> speaking.getState() == Thread.State.TIMED_WAITING);
         assertThat(sent).hasValueLessThan(100);
 

@@ -15,7 +15,7 @@ import dev.covey.agent.network.BridgeNames;
 import dev.covey.agent.network.HostPrograms;
 import dev.covey.agent.network.HostsFiles;
 import dev.covey.model.PrivateSubnet;
-import dev.covey.wire.v1.SeatItem;
+import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
@@ -34,7 +34,8 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     /** Configures a new container to join a network, creating the network if necessary. */
-    void attach(DockerClient docker, SeatItem seat, HostConfig container) throws IOException {
+    void attach(DockerClient docker, NetworkAttachmentItem seat, HostConfig container)
+            throws IOException {
         String bridge = ensureNetwork(docker, seat);
         container
                 .withNetworkMode(bridge)
@@ -47,7 +48,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Creates the network if it is missing and returns its name. */
-    private String ensureNetwork(DockerClient docker, SeatItem seat) {
+    private String ensureNetwork(DockerClient docker, NetworkAttachmentItem seat) {
         String name = BridgeNames.name(node, seat.getNetwork());
         boolean there =
                 docker.listNetworksCmd().withNameFilter(name).exec().stream()
