@@ -1204,8 +1204,8 @@ export interface SetWebhookRequest {
 
 export interface SimulateScalingRequest {
   load: {
-    minute: number;
-    work: number;
+    minute?: number | null;
+    work?: number | null;
   }[];
   minutes?: number | null;
   cloud?: string;

@@ -55,7 +55,7 @@ export function NameFields(props: Props<{ name: string; dnsName: string; tlsPort
   return (
     <FieldRow>
       <TextField
-        label="Name in the DNS zone"
+        label="DNS label"
         placeholder={fields.name || "the same"}
         value={fields.dnsName}
         onChange={set("dnsName")}

@@ -50,8 +50,11 @@ final class CommandListRenderer {
         for (String name : names) {
             Help command = remaining.remove(name);
             if (command != null) {
+                var usage = command.commandSpec().usageMessage();
                 String description =
-                        String.join(" ", command.commandSpec().usageMessage().description());
+                        String.join(
+                                " ",
+                                usage.header().length > 0 ? usage.header() : usage.description());
                 rows.append("  %-13s %s%n".formatted(name, description.split("(?<=\\.) ", 2)[0]));
             }
         }

@@ -220,7 +220,11 @@ public final class InstanceCommands {
                 .done(
                         changed,
                         "Instance '%s' %s."
-                                .formatted(name, off ? "is no longer protected" : "stays"));
+                                .formatted(
+                                        name,
+                                        off
+                                                ? "is no longer protected"
+                                                : "is protected from scale-in"));
     }
 
     @Command(name = "restart", description = "Restarts an instance.")
@@ -375,10 +379,10 @@ public final class InstanceCommands {
     private static String stays(JsonNode instance) {
         String before = CellFormatter.text(instance.at("/status/beforeName"));
         if (instance.path("class").asString("").equals("keep")) {
-            return ", and stays where its disk is.";
+            return ". It stays where its disk is.";
         }
         return before.isEmpty()
-                ? ", and moves if that worker is lost."
+                ? ". It moves if that worker is lost."
                 : ", after '%s' was lost.".formatted(before);
     }
 

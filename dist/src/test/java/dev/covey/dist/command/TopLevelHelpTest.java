@@ -12,7 +12,7 @@ final class TopLevelHelpTest {
         var commands = CliFactory.commands(InstantSource.system());
         NodeCommandLine.addTo(commands);
         String help = CliFactory.commandLine("0", commands).getUsageMessage();
-        assertThat(help).contains("VPN:", "This machine:").doesNotContain("Commands:");
+        assertThat(help).contains("VPN:", "This machine:").doesNotContain("Commands:", "%n");
         commands.keySet()
                 .forEach(
                         name ->

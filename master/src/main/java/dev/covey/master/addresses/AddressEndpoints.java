@@ -176,11 +176,12 @@ public final class AddressEndpoints {
 
     /** The request to set the DNS name. */
     record SetDnsNameRequest(
-            String secret,
-            String name,
-            String server,
-            String keyName,
-            Optional<String> algorithm) {}
+            String secret, String name, String server, String keyName, Optional<String> algorithm) {
+        @Override
+        public String toString() {
+            return "SetDnsNameRequest[redacted]";
+        }
+    }
 
     /** The request to set the DNS zone. */
     record SetDnsZoneRequest(String name, @IntRange(min = 1, max = 65535) Optional<Integer> port) {}

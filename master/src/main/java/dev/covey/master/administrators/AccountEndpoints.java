@@ -178,7 +178,7 @@ public final class AccountEndpoints {
         return executor.create(call, create, "token");
     }
 
-    /** The request to create one admin. */
+    /** The request to create an admin. */
     record CreateAdminRequest(String name, Optional<AccessRole> role, Optional<String> password) {
 
         @Override
@@ -190,7 +190,7 @@ public final class AccountEndpoints {
     /** The request to update the admin. */
     record UpdateAdminRequest(Optional<String> name, Optional<AccessRole> role) {}
 
-    /** The request to create one token. */
+    /** The request to create a token. */
     record CreateTokenRequest(
             String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
 

@@ -163,11 +163,21 @@ public final class SessionEndpoints {
                 admin.spec().mustChangePassword());
     }
 
-    /** The request to create one session. */
-    record CreateSessionRequest(String name, String password) {}
+    /** The request to create a session. */
+    record CreateSessionRequest(String name, String password) {
+        @Override
+        public String toString() {
+            return "CreateSessionRequest[redacted]";
+        }
+    }
 
     /** The request to change the password. */
-    record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {}
+    record ChangePasswordRequest(String old, @JsonProperty("new") String newPassword) {
+        @Override
+        public String toString() {
+            return "ChangePasswordRequest[redacted]";
+        }
+    }
 
     /** The caller's identity and CSRF token. */
     record SessionView(String admin, AccessRole role, String csrf, boolean mustChangePassword) {

@@ -72,7 +72,8 @@ public final class ElasticClusterHandler {
     public ApiResponse create(ApiCall call) {
         ObjectNode json = call.request().json();
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
-        String name = body.name().orElse("");
+        FieldChecks.that(body.name().isPresent(), "name", "given", "missing");
+        String name = body.name().orElseThrow();
         FieldChecks.name("name", name);
         ObjectNode form = form(json);
         cloud(body)
@@ -195,7 +196,8 @@ public final class ElasticClusterHandler {
 
     private static ScalingSimulation.Demand demand(LoadStepRequest json) {
         ScalingSimulation.Demand demand =
-                new ScalingSimulation.Demand(Duration.ofMinutes(json.minute()), json.work());
+                new ScalingSimulation.Demand(
+                        Duration.ofMinutes(json.minute().orElse(0)), json.work().orElse(0.0));
         FieldChecks.that(
                 demand.work() >= 0 && demand.work() <= MAX_WORK,
                 "load.work",
@@ -242,7 +244,9 @@ public final class ElasticClusterHandler {
      * @param work Requests a second or connections in total; for CPU, the number of fully busy
      *     instances.
      */
-    record LoadStepRequest(@IntRange(min = 0, max = MAX_MINUTES) int minute, double work) {}
+    record LoadStepRequest(
+            @IntRange(min = 0, max = MAX_MINUTES) Optional<Integer> minute,
+            Optional<Double> work) {}
 
     /** The request fields that are not merged into the {@link ElasticClusterInput}. */
     public record ElasticIdentityRequest(
@@ -251,7 +255,12 @@ public final class ElasticClusterHandler {
             Map<String, Optional<String>> environment,
             Optional<String> userData,
             Optional<String> cloud,
-            Optional<String> provider) {}
+            Optional<String> provider) {
+        @Override
+        public String toString() {
+            return "ElasticIdentityRequest[redacted]";
+        }
+    }
 
     /**
      * The simulated load in a request.

@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param bastionImage id or name; empty for that of the others
  * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
  * @param masquerade and {@code blockTorrents} of these inbounds
- * @param schedules as {@link dev.covey.model.ScalingWindow} writes them
+ * @param schedules minimum sizes by time, such as 'mon-fri 08:00-18:00 6 Europe/Berlin'
  * @param instancePort 0 for the same as {@code port}
  */
 @MergePatch

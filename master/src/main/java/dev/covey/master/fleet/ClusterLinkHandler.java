@@ -105,5 +105,10 @@ public final class ClusterLinkHandler {
 
     /** The remote access in a request. */
     record RemoteAccessRequest(
-            String address, Optional<List<String>> otherAddresses, String caDigest, String token) {}
+            String address, Optional<List<String>> otherAddresses, String caDigest, String token) {
+        @Override
+        public String toString() {
+            return "RemoteAccessRequest[redacted]";
+        }
+    }
 }

@@ -246,7 +246,7 @@ public final class ImageEndpoints {
         }
     }
 
-    /** The request to create one image. */
+    /** The request to create an image. */
     record CreateImageRequest(String name, String digest, long bytes, ImageSpec.Layout layout) {}
 
     /** The number of bytes uploaded so far. */

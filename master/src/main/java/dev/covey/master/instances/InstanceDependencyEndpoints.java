@@ -158,7 +158,7 @@ public final class InstanceDependencyEndpoints {
         return new CreateNetwork(body.name(), body.range().map(PrivateSubnet::parse));
     }
 
-    /** The request to create one flavor. */
+    /** The request to create a flavor. */
     record CreateFlavorRequest(
             String name,
             @IntRange(min = 0, max = Integer.MAX_VALUE) Optional<Integer> cpuMillis,
@@ -166,14 +166,14 @@ public final class InstanceDependencyEndpoints {
             Optional<Long> diskBytes) {}
 
     /**
-     * The request to create one keypair.
+     * The request to create a keypair.
      *
      * @param publicKey One line as in authorized_keys.
      */
     record CreateKeypairRequest(String name, String publicKey) {}
 
     /**
-     * The request to create one network.
+     * The request to create a network.
      *
      * @param range Address range; default: an unused range.
      */

@@ -173,7 +173,7 @@ public final class InstanceEndpoints {
             Map<String, Optional<String>> labels) {}
 
     /**
-     * The request to create one instance.
+     * The request to create an instance.
      *
      * @param apart Anti-affinity group: its instances run on different workers.
      * @param together Affinity group: its instances share a worker.
@@ -201,5 +201,10 @@ public final class InstanceEndpoints {
             Optional<String> userData,
             Optional<List<String>> capabilities,
             @IntRange(min = 1, max = ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
-                    Optional<Integer> maxProcesses) {}
+                    Optional<Integer> maxProcesses) {
+        @Override
+        public String toString() {
+            return "CreateInstanceRequest[redacted]";
+        }
+    }
 }

@@ -113,7 +113,7 @@ public final class JoinStringEndpoints {
         return CommandExecutor.withWriteHeaders(ApiResponse.json(201, view), call, result);
     }
 
-    /** The request to create one join string. */
+    /** The request to create a join string. */
     record CreateJoinStringRequest(
             Optional<String> role,
             @IntRange(min = 60, max = 30 * 24 * 3600) Optional<Integer> ttlSeconds,

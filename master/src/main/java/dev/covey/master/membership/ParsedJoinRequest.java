@@ -109,5 +109,10 @@ record ParsedJoinRequest(
             Optional<String> name,
             Optional<String> zone,
             List<NodeInputParser.NodeLinkRequest> links,
-            String publicAddress) {}
+            String publicAddress) {
+        @Override
+        public String toString() {
+            return "JoinClusterRequest[redacted]";
+        }
+    }
 }

@@ -114,7 +114,12 @@ public final class WebhookEndpoints {
      * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
      * @param severity Minimum severity to send; warning if it is left out.
      */
-    record SetWebhookRequest(String url, String secret, Optional<Severity> severity) {}
+    record SetWebhookRequest(String url, String secret, Optional<Severity> severity) {
+        @Override
+        public String toString() {
+            return "SetWebhookRequest[redacted]";
+        }
+    }
 
     /** The receiver's reply to a test. */
     record WebhookAnswerView(String answer) {}

@@ -137,7 +137,7 @@ public final class CloudEndpoints {
     }
 
     /**
-     * The request to create one cloud.
+     * The request to create a cloud.
      *
      * @param authUrl Keystone URL, such as https://cloud.example.org:5000/v3.
      * @param user A user's name, or the id of an application credential.
@@ -158,5 +158,10 @@ public final class CloudEndpoints {
             String network,
             Optional<String> publicNetwork,
             Optional<String> dnsZone,
-            Optional<String> caCertificate) {}
+            Optional<String> caCertificate) {
+        @Override
+        public String toString() {
+            return "CreateCloudRequest[redacted]";
+        }
+    }
 }

@@ -116,8 +116,18 @@ public final class ConfirmationEndpoints {
     }
 
     /** The request to confirm the operation. */
-    record ConfirmOperationRequest(String code) {}
+    record ConfirmOperationRequest(String code) {
+        @Override
+        public String toString() {
+            return "ConfirmOperationRequest[redacted]";
+        }
+    }
 
     /** The code that an operation waits for. */
-    record OperationCodeView(String code) {}
+    record OperationCodeView(String code) {
+        @Override
+        public String toString() {
+            return "OperationCodeView[redacted]";
+        }
+    }
 }

@@ -109,7 +109,7 @@ public final class RouteEndpoints {
                                 .route(result.resources().find(Type.ROUTE, route))));
     }
 
-    /** The request to create one route. */
+    /** The request to create a route. */
     record CreateRouteRequest(String name, Optional<RouteSpec.Algorithm> algorithm) {}
 
     /** The request to update the route. */
