@@ -78,7 +78,7 @@ final class RestoreTest {
 
         worker.signal("TERM");
         assertThat(worker.await(BOUND)).isNotNegative();
-        assertThat(machines.covey(work, "reconnect " + two.address())).contains("Done");
+        assertThat(machines.covey(work, "reconnect " + two.address())).contains("now connects");
         RunningProcess _ = TestMachines.ready(work, machines.start(work, "again", "server"));
         until("the worker is heard", () -> heard(machines, two));
         assertThat(machines.tried(two, "backup restore /root/saved")).contains("holds 'one'");
